@@ -19,12 +19,13 @@ import java.util.List;
  * The file that keeps a call tree for later comparisons:
  *
  * <pre>
- * call-tree-version 3
+ * call-tree-version 4
  * columns instructions blocks bytes
  * scenario NAME
  * messages NUMBER
  * unit TEXT
  * jdk TEXT
+ * packages NAME ...
  * metrics NAME ...
  * prices DIGEST
  * DEPTH INSTRUCTIONS BLOCKS BYTES CLASS NAME DESCRIPTOR NAME=NUMBER ...
@@ -32,8 +33,9 @@ import java.util.List;
  * </pre>
  *
  * <p>Each call path has one line, after that of its caller, whose depth is one less; a thread begins at depth 0. Counts
- * are totals of all messages, without callees. The line {@code metrics} and the named numbers are optional, see {@link
- * Columns}. The last line holds the number of paths.
+ * are totals of all messages, without callees. The line {@code packages} names the program's own code, if that is
+ * known. The line {@code metrics} and the named numbers are optional too, see {@link Columns}. The last line holds the
+ * number of paths.
  *
  * <p>A tree with an estimate of time names the {@code prices} behind it. Paths keep no quantities of work, so a release with other
  * prices reads the tree without its time.
@@ -42,7 +44,7 @@ public final class CallTreeFile {
     /** The file name extension. */
     public static final String ENDING = ".tree";
 
-    static final String VERSION = "call-tree-version 3";
+    static final String VERSION = "call-tree-version 4";
 
     private CallTreeFile() {}
 
@@ -58,6 +60,9 @@ public final class CallTreeFile {
         out.write(Header.text(VERSION));
         out.write("scenario " + escapeLast(recorded.scenario()) + "\nmessages " + recorded.messages() + "\n");
         out.write("unit " + escapeLast(recorded.unit()) + "\njdk " + escapeLast(recorded.jdk()) + "\n");
+        if (!recorded.packages().isEmpty()) {
+            out.write("packages " + escapeLast(recorded.packages()) + "\n");
+        }
         if (!columns.named().isEmpty()) {
             out.write("metrics " + String.join(" ", columns.names()) + "\n");
         }
@@ -104,7 +109,12 @@ public final class CallTreeFile {
         return TextFile.parse(file, text -> stored(file, text));
     }
 
-    private static StoredTree stored(Path file, String text) throws BaselineFormatException {
+    /**
+     * The same for a file that has been read.
+     *
+     * @throws BaselineFormatException as above
+     */
+    public static StoredTree stored(Path file, String text) throws BaselineFormatException {
         try {
             LegacyCallTrees.Upgraded upgraded = LegacyCallTrees.upgrade(text);
             CallTreeReader reader = new CallTreeReader(upgraded.lines());

@@ -30,6 +30,7 @@ final class CallTreeReader {
         long messages = expect("messages").number(1);
         String unit = expect("unit").rest();
         String jdk = expect("jdk").rest();
+        String packages = nextIs("packages") ? expect("packages").rest() : "";
         if (nextIs("metrics")) {
             columns = columns.measuring(Columns.metrics(expect("metrics")));
         }
@@ -43,7 +44,8 @@ final class CallTreeReader {
         if (end.number(0) != paths) {
             throw end.damaged(Line.quote(end.line().text()) + " follows " + paths + " paths, so some are missing");
         }
-        RecordedTree tree = new RecordedTree(scenario, messages, unit, jdk, builder.build(), columns.measured());
+        RecordedTree tree =
+                new RecordedTree(scenario, messages, unit, jdk, builder.build(), columns.measured(), packages);
         return samePrices ? tree : tree.withoutTime();
     }
 

@@ -14,11 +14,29 @@ import java.util.List;
  * @param jdk the version of the JDK that ran it
  * @param tree the counts
  * @param metrics the metrics that were measured, the standard ones first; the counts say nothing about any other
+ * @param packages the program's own packages and classes, separated by spaces; empty if they are unknown
  */
 public record RecordedTree(
-        String scenario, long messages, String unit, String jdk, CallTree tree, List<MetricId> metrics) {
+        String scenario,
+        long messages,
+        String unit,
+        String jdk,
+        CallTree tree,
+        List<MetricId> metrics,
+        String packages) {
     public RecordedTree {
         metrics = List.copyOf(metrics);
+    }
+
+    /** A tree whose own code is unknown. */
+    public RecordedTree(
+            String scenario, long messages, String unit, String jdk, CallTree tree, List<MetricId> metrics) {
+        this(scenario, messages, unit, jdk, tree, metrics, "");
+    }
+
+    /** This tree with these own packages. */
+    public RecordedTree withPackages(String own) {
+        return new RecordedTree(scenario, messages, unit, jdk, tree, metrics, own);
     }
 
     /** This tree without an estimate of time. */
@@ -29,6 +47,7 @@ public record RecordedTree(
                 unit,
                 jdk,
                 tree.map((method, counts) -> TimeEstimate.removedFrom(counts)),
-                metrics.stream().filter(metric -> !metric.type().isTime()).toList());
+                metrics.stream().filter(metric -> !metric.type().isTime()).toList(),
+                packages);
     }
 }

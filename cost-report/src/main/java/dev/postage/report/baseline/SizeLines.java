@@ -51,6 +51,7 @@ public final class SizeLines {
                     NATIVE_CALLS,
                     SOCKET_WRITES_DELAYED,
                     EXCEPTION_FRAMES -> false;
+            case PEAK_BYTES -> true;
             default -> metric.type().belongsToMethods();
         };
     }

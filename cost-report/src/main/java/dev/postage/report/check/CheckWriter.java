@@ -91,6 +91,11 @@ public record CheckWriter(
         return new WrittenReport(report, document);
     }
 
+    /** The result of a check that saves nothing. */
+    Result checked(Report report) {
+        return Draft.of(silenced(report)).finishCheck(/* allChanges= */ false);
+    }
+
     private Report silenced(Report report) {
         List<ScenarioResult> results = new ArrayList<>(report.results());
         results.replaceAll(result -> result instanceof Judged judged
@@ -125,6 +130,11 @@ public record CheckWriter(
         console.err()
                 .println("Saved baseline '" + name + "' in "
                         + console.directory().relativize(file.toAbsolutePath()));
+        List<String> tighter = TighterLimits.of(report.judged(), earlier);
+        if (!tighter.isEmpty()) {
+            console.err().println("To keep the gain, tighten these limits:");
+            tighter.forEach(line -> console.err().println("  " + line));
+        }
         for (String benchmark : missing) {
             console.note(benchmark + " was not saved"
                     + (earlier.scenarios().containsKey(benchmark) ? ", and keeps its earlier entry" : "")

@@ -3,8 +3,12 @@ package dev.postage.report.check;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.check.starter.StarterConfiguration;
 import dev.postage.report.code.classpath.JavaArguments;
+import dev.postage.report.config.Configuration;
+import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.config.ScenarioAppender;
 import dev.postage.report.config.selection.Benchmarks;
+import dev.postage.report.config.selection.Requests;
 import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.console.Console;
@@ -30,13 +34,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Measures a program, prints the result, and writes a first baseline and a configuration whose limits the program
- * meets.
+ * Measures a program, prints the result, and writes a baseline and a configuration whose limits the program
+ * meets. An existing configuration gets one more scenario.
  */
 public final class ConfigurationStarter {
     private static final String FILE = "postage.yaml";
@@ -55,16 +61,28 @@ public final class ConfigurationStarter {
     /**
      * Writes {@code postage.yaml} and its baseline to the working directory, unless the numbers are not exact.
      *
+     * @param given N, if the user has chosen it
      * @param force whether an existing file is replaced
      * @return the exit code
+     * @throws ConfigurationException if nothing can be added to the existing file
      * @throws LaunchException if the JVM cannot be measured
      * @throws IOException if the file cannot be written
      */
-    public int write(ScenarioPlan plan, MessageCount messages, boolean force)
-            throws LaunchException, IOException, InterruptedException {
-        Path file = target(plan, force);
+    public int write(ScenarioPlan program, MessageCount usual, Optional<Long> given, boolean force)
+            throws ConfigurationException, LaunchException, IOException, InterruptedException {
+        Path file = target(program);
+        Optional<ScenarioAppender> existing =
+                Files.exists(file) && !force ? Optional.of(ScenarioAppender.of(file)) : Optional.empty();
+        Optional<Configuration> configuration = existing.map(ScenarioAppender::configuration);
+        ScenarioPlan plan = program.called(name(program, configuration));
+        MessageCount messages =
+                configuration.map(known -> messages(known, given)).orElse(usual);
         Baselines baselines = Baselines.nextTo(file);
-        baselines.requireWritable(Baselines.USUAL_NAME);
+        Optional<String> baseline =
+                existing.isPresent() ? checkedBaseline(baselines) : Optional.of(Baselines.USUAL_NAME);
+        if (baseline.isPresent()) {
+            baselines.requireWritable(baseline.get());
+        }
         long begin = System.nanoTime();
         Report report = measure(plan, messages);
         Duration each = Duration.ofNanos((System.nanoTime() - begin)
@@ -84,11 +102,16 @@ public final class ConfigurationStarter {
                 messages.length(),
                 session.settings().clock(),
                 report.judged().stream().map(Judged::cost).toList());
-        OutputFile.write(file, starter.text(each.compareTo(SLOW) > 0 && !plan.isService()));
-        new CheckWriter(writer, baselines, Optional.empty(), false, List.of())
-                .save(report, Baselines.USUAL_NAME, Set.of());
+        boolean slow = each.compareTo(SLOW) > 0 && !plan.isService();
+        OutputFile.write(file, existing.isPresent() ? existing.get().with(starter.addedEntry()) : starter.text(slow));
+        if (baseline.isPresent()) {
+            new CheckWriter(writer, baselines, Optional.empty(), false, List.of())
+                    .save(report, baseline.get(), Set.of());
+        }
         console.err()
-                .println("Wrote " + FILE + ". Commit it with the baseline, and run 'postage check' after a change.");
+                .println((existing.isPresent() ? "Added '" + plan.name() + "' to " : "Wrote ") + FILE + ". Commit it"
+                        + (baseline.isPresent() ? " with the baseline" : "")
+                        + ", and run 'postage check' after a change.");
         List<String> variables = starter.variables();
         if (!variables.isEmpty()) {
             console.say("Values that could be secrets were left out. First export " + String.join(", ", variables)
@@ -97,13 +120,58 @@ public final class ConfigurationStarter {
         return ExitCode.WITHIN_LIMITS.code();
     }
 
+    /** Another way to run the same class gets a number. */
+    private static String name(ScenarioPlan plan, Optional<Configuration> configuration) {
+        if (BenchmarkSuite.isStartedBy(plan.program())) {
+            return plan.name();
+        }
+        String usual = StarterConfiguration.scenarioName(plan);
+        Map<String, ScenarioPlan> taken = new HashMap<>();
+        configuration.ifPresent(known -> known.scenarios().forEach(each -> taken.put(each.name(), each.plan())));
+        String name = usual;
+        for (int number = 2; taken.containsKey(name); number++) {
+            if (isSame(taken.get(name), plan)) {
+                throw new UsageException(FILE + " already has this program, as the scenario '" + name
+                        + "'. To start again, add --force");
+            }
+            name = usual + "-" + number;
+        }
+        return name;
+    }
+
+    private static boolean isSame(ScenarioPlan one, ScenarioPlan other) {
+        JavaArguments first = new JavaArguments(one.program().words());
+        JavaArguments second = new JavaArguments(other.program().words());
+        return first.entry().equals(second.entry())
+                && first.arguments().equals(second.arguments())
+                && first.otherOptions().equals(second.otherOptions())
+                && one.rules().inside().equals(other.rules().inside());
+    }
+
+    /** All scenarios of a file have the same N. */
+    private static MessageCount messages(Configuration configuration, Optional<Long> given) {
+        long messages = configuration.defaults().messages();
+        if (given.isPresent() && given.get() != messages) {
+            throw new UsageException(
+                    "all scenarios of " + FILE + " run with " + messages + " messages. Leave out --at");
+        }
+        return MessageCount.exactly(Requests.deliveries(messages));
+    }
+
+    /** The baseline that {@code check} would take. A new one would lack the other scenarios, and so fail them. */
+    private static Optional<String> checkedBaseline(Baselines baselines) throws IOException {
+        List<String> names = baselines.names();
+        return names.stream()
+                .filter(name -> names.size() == 1 || name.equals(Baselines.USUAL_NAME))
+                .findFirst();
+    }
+
     private Report measure(ScenarioPlan plan, MessageCount messages) throws LaunchException, InterruptedException {
         RunSeries series = new RunSeries(messages.deliveries(), false, 1)
                 .withConfirmation()
                 .withLines(LineRun.ALWAYS);
         if (!BenchmarkSuite.isStartedBy(plan.program())) {
-            ScenarioPlan named = session.timed(plan).called(StarterConfiguration.scenarioName(plan));
-            return session.report(session.engine(), Request.unjudged(named, series), messages, () -> {});
+            return session.report(session.engine(), Request.unjudged(session.timed(plan), series), messages, () -> {});
         }
         ScenarioSelection cases =
                 Benchmarks.selection(Benchmarks.cases(session.timed(plan), console::note), Expectation.OPEN);
@@ -112,7 +180,7 @@ public final class ConfigurationStarter {
                 cases.request(ConfiguredScenario::planned, series, Optional.empty(), Judge.withoutBaseline(), false));
     }
 
-    private Path target(ScenarioPlan plan, boolean force) throws IOException {
+    private Path target(ScenarioPlan plan) throws IOException {
         JavaArguments java = new JavaArguments(plan.program().words());
         if (java.jar().isEmpty()
                 && StartScript.of(plan.program()).isEmpty()
@@ -121,10 +189,6 @@ public final class ConfigurationStarter {
                     "a configuration can only describe programs that are started with -cp PATH MAIN, -jar FILE or a script");
         }
         Path file = console.directory().resolve(FILE);
-        if (Files.exists(file) && !force) {
-            throw new UsageException(
-                    FILE + " already exists: add a scenario to it by hand, or replace it with --force");
-        }
         OutputFile.require(file);
         return file;
     }

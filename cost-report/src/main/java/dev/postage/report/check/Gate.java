@@ -26,13 +26,12 @@ import dev.postage.report.measure.StoppedException;
 import dev.postage.report.measure.timing.SecondOpinion;
 import dev.postage.report.result.Result;
 import dev.postage.report.result.Timing;
-import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,13 +67,11 @@ public record Gate(
     public record Runs(List<String> metrics, int measurements, boolean prove, boolean timed, LineRun lines) {}
 
     /**
-     * Measures a program from the command line.
+     * The job for a program from the command line.
      *
-     * @throws LaunchException if the JVM cannot be measured
-     * @throws IOException if a file cannot be written
+     * @throws IOException if a file could not be written
      */
-    public WrittenReport measure(ScenarioPlan plan, Expectation expectation, MessageCount messages)
-            throws LaunchException, IOException, InterruptedException {
+    public Job job(ScenarioPlan plan, Expectation expectation, MessageCount messages) throws IOException {
         PlannedScenario scenario =
                 new PlannedScenario(Scenario.of(plan.name(), expectation), plan, List.of(), List.of());
         Request request = new Request(
@@ -86,7 +83,7 @@ public record Gate(
                 ratchet);
         writer.requireWritable();
         constrain(messages, plan.name());
-        return measure(request, messages, Session.PROGRAM_TIME_LIMIT, Optional.empty());
+        return new Job(this, request, messages, Session.PROGRAM_TIME_LIMIT, Optional.empty());
     }
 
     private void constrain(MessageCount messages, String scenario) throws IOException {
@@ -101,17 +98,16 @@ public record Gate(
     }
 
     /**
-     * Measures scenarios of a configuration.
+     * The job for scenarios of a configuration.
      *
      * @param messages N, if the user gave it
      * @param jobs how many to measure at once, if the user gave it
      * @param broker the name or address that the user gave
-     * @throws LaunchException if the JVM cannot be measured or the broker does not start
-     * @throws IOException if a file cannot be written
+     * @throws IOException if a file could not be written
      */
-    public WrittenReport measure(
+    public Job job(
             ScenarioSelection selection, Optional<Long> messages, Optional<Integer> jobs, Optional<String> broker)
-            throws LaunchException, IOException, InterruptedException {
+            throws IOException {
         Configuration configuration = selection.configuration();
         RunSeries series = series(
                 Requests.deliveries(messages.orElse(configuration.defaults().messages())));
@@ -123,7 +119,8 @@ public record Gate(
                 ratchet);
         Optional<Broker> needed = selection.brokerIfNeeded(broker);
         writer.requireWritable();
-        return measure(
+        return new Job(
+                this,
                 request,
                 MessageCount.exactly(series.deliveries()),
                 configuration.defaults().timeLimit(),
@@ -139,21 +136,24 @@ public record Gate(
                 planned.endpointLimits());
     }
 
-    private WrittenReport measure(Request request, MessageCount messages, Duration timeLimit, Optional<Broker> broker)
-            throws LaunchException, IOException, InterruptedException {
-        Engine engine = session.engine(timeLimit, broker, request.judge().condition(Fingerprint.MODE));
+    WrittenReport measure(Job job) throws LaunchException, IOException, InterruptedException {
+        Request request = job.request();
+        Engine engine = job.engine(session);
         Report report;
         try {
-            report = withUnmatchedLimits(session.report(engine, request, messages, () -> {}, preview(request)));
+            report = withUnmatchedLimits(session.report(engine, request, job.messages(), () -> {}, preview(request)));
         } catch (StoppedException e) {
             // the scenarios that are done are written like a complete report, and the signal decides the exit code
             return writer.write(e.report());
         }
+        StaleClasses.warning(
+                        job.plans(), report.judged().stream().map(Judged::cost).toList())
+                .ifPresent(session::note);
         Set<String> benchmarks = request.scenarios().stream()
                 .filter(each -> BenchmarkCase.isOne(each.plan()))
                 .map(each -> each.scenario().name())
                 .collect(Collectors.toSet());
-        return writer.write(report, runs.timed ? timings(engine, request, report) : List.of(), benchmarks);
+        return writer.write(report, runs.timed ? timings(engine, job.plans(), report) : List.of(), benchmarks);
     }
 
     /** Each service is counted by itself, and an early table must have all rows. */
@@ -169,7 +169,7 @@ public record Gate(
     }
 
     /** Only the limits on a service can still turn out to match nothing. After a failure, its results are missing anyway. */
-    private Report withUnmatchedLimits(Report report) {
+    Report withUnmatchedLimits(Report report) {
         List<ScenarioResult> results = new ArrayList<>(report.results());
         if (report.judged().size() == results.size()) {
             results.addAll(judge().unmatchedLimits(
@@ -178,9 +178,7 @@ public record Gate(
         return new Report(results, report.ratchet());
     }
 
-    private List<Timing> timings(Engine engine, Request request, Report report) {
-        List<ScenarioPlan> plans =
-                request.scenarios().stream().map(PlannedScenario::plan).toList();
+    private List<Timing> timings(Engine engine, List<ScenarioPlan> plans, Report report) {
         try (ConsoleProgress progress = session.progress()) {
             return new SecondOpinion(engine, progress).of(Result.of(report), plans);
         } catch (InterruptedException e) {

@@ -1,9 +1,12 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.check.EditLoop;
+import dev.postage.report.check.Job;
 import dev.postage.report.check.WrittenReport;
 import dev.postage.report.cli.options.ConfigOptions;
 import dev.postage.report.cli.options.JvmOptions;
 import dev.postage.report.cli.options.ReportOptions;
+import dev.postage.report.cli.options.WatchOption;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.ScenarioSelection;
@@ -27,6 +30,7 @@ import picocli.CommandLine.Parameters;
                 "Measures the scenarios in postage.yaml and checks their limits. 'bench-code' is another name for this command.",
         footer = {
             "  postage check",
+            "  postage check --watch",
             "  postage check --save-baseline main",
             "  postage check --baseline release",
             "  postage check --limit 'raw:instructions<=+0.2%%'",
@@ -59,6 +63,9 @@ final class CheckCommand extends LaunchingCommand {
     private Optional<Integer> jobs = Optional.empty();
 
     @Mixin
+    private WatchOption watch = new WatchOption();
+
+    @Mixin
     private ReportOptions reporting = new ReportOptions();
 
     @Mixin
@@ -70,9 +77,10 @@ final class CheckCommand extends LaunchingCommand {
 
     @Override
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
-        return written("postage count -- -cp app.jar com.example.Main {n}")
-                .document()
-                .exitCode();
+        String example = "postage count -- -cp app.jar com.example.Main {n}";
+        return watch.isSet()
+                ? new EditLoop(job(example)).run()
+                : written(example).document().exitCode();
     }
 
     /**
@@ -82,10 +90,14 @@ final class CheckCommand extends LaunchingCommand {
      */
     WrittenReport written(String example)
             throws ConfigurationException, LaunchException, IOException, InterruptedException {
+        return job(example).measure();
+    }
+
+    private Job job(String example) throws ConfigurationException, LaunchException, IOException {
         Configuration configuration = source.configuration(console, example);
         ScenarioSelection selection = ScenarioSelection.all(configuration).matching(scenarios);
         return reporting
                 .gate(jvmOptions.session(console, cleanup), selection)
-                .measure(selection, messages, jobs, source.broker());
+                .job(selection, messages, jobs, source.broker());
     }
 }

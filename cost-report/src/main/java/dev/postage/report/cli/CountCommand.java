@@ -1,6 +1,8 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.check.EditLoop;
+import dev.postage.report.check.Job;
 import dev.postage.report.check.WrittenReport;
 import dev.postage.report.cli.options.HotOption;
 import dev.postage.report.cli.options.JvmOptions;
@@ -8,6 +10,7 @@ import dev.postage.report.cli.options.LoadOptions;
 import dev.postage.report.cli.options.PositionalArguments;
 import dev.postage.report.cli.options.ProgramOptions;
 import dev.postage.report.cli.options.ReportOptions;
+import dev.postage.report.cli.options.WatchOption;
 import dev.postage.report.compare.ProjectRun;
 import dev.postage.report.compare.builds.Build;
 import dev.postage.report.config.selection.Benchmarks;
@@ -85,6 +88,9 @@ final class CountCommand extends LaunchingCommand {
     private boolean varies;
 
     @Mixin
+    private WatchOption watch = new WatchOption();
+
+    @Mixin
     private ReportOptions reporting = new ReportOptions();
 
     @Mixin
@@ -103,7 +109,7 @@ final class CountCommand extends LaunchingCommand {
 
     @Override
     public Integer call() throws LaunchException, IOException, InterruptedException {
-        return written().exitCode();
+        return watch.isSet() ? new EditLoop(job()).run() : written().exitCode();
     }
 
     /** Measures, and writes the result wherever it was asked for. */
@@ -130,6 +136,10 @@ final class CountCommand extends LaunchingCommand {
 
     /** Measures the program, and writes the result. */
     WrittenReport measured() throws LaunchException, IOException, InterruptedException {
+        return job().measure();
+    }
+
+    private Job job() throws LaunchException, IOException {
         ScenarioPlan plan = program.plan(words, console);
         if (varies && (exact || reporting.prove())) {
             throw new UsageException((exact ? "--exact" : "--prove")
@@ -143,7 +153,7 @@ final class CountCommand extends LaunchingCommand {
             List<ScenarioPlan> cases = Benchmarks.cases(plan, console::note);
             return reporting
                     .gate(jvmOptions.session(console, cleanup), baselines, cases)
-                    .measure(
+                    .job(
                             Benchmarks.selection(cases, expectation()),
                             program.givenMiddle(),
                             Optional.empty(),
@@ -151,7 +161,7 @@ final class CountCommand extends LaunchingCommand {
         }
         return reporting
                 .gate(jvmOptions.session(console, cleanup), baselines, List.of(plan))
-                .measure(plan, expectation(), program.messages());
+                .job(plan, expectation(), program.messages());
     }
 
     private Expectation expectation() {

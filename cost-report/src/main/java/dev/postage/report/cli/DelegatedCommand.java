@@ -7,6 +7,8 @@ import dev.postage.report.console.Console;
 import dev.postage.report.files.TextFile;
 import dev.postage.report.launch.Cleanup;
 import java.io.BufferedOutputStream;
+import java.io.FilterOutputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -63,6 +65,20 @@ enum DelegatedCommand {
 
     /** There may be a line for each of many messages. */
     private static PrintStream buffered(Console console) {
-        return new PrintStream(new BufferedOutputStream(console.out()), false, StandardCharsets.UTF_8);
+        OutputStream checked = new FilterOutputStream(console.out()) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                console.out().write(bytes, offset, length);
+                if (console.out().checkError()) {
+                    throw new OutputFailed();
+                }
+            }
+        };
+        return new PrintStream(new BufferedOutputStream(checked), false, StandardCharsets.UTF_8);
+    }
+
+    /** Ends a command whose output goes nowhere. The commands would report any exception as a bug. */
+    static final class OutputFailed extends Error {
+        private static final long serialVersionUID = 1L;
     }
 }

@@ -17,9 +17,11 @@ import dev.postage.report.profile.CallTreeGraph;
 import dev.postage.report.profile.CallTreeRun;
 import dev.postage.report.profile.FlameOutput;
 import dev.postage.report.profile.GraphSubject;
+import dev.postage.report.profile.SavedGraph;
 import dev.postage.report.profile.SuiteFlame;
 import dev.postage.report.verdict.ExitCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +41,8 @@ import picocli.CommandLine.Parameters;
             "postage flame [--tests -- BUILD_ARGUMENTS]",
             "       postage flame [OPTIONS] SCENARIO [N]",
             "       postage flame [OPTIONS] [N] -- PROGRAM",
-            "       postage flame --diff BEFORE.tree AFTER.tree [OPTIONS]"
+            "       postage flame [OPTIONS] FILE",
+            "       postage flame [OPTIONS] --diff BEFORE AFTER"
         },
         sortOptions = false,
         footer = {
@@ -97,7 +100,8 @@ final class FlameCommand extends LaunchingCommand {
             names = "--diff",
             arity = "2",
             paramLabel = "FILE",
-            description = "Compare two .tree files instead of measuring.")
+            description =
+                    "Compare two .tree files, or two files of collapsed stacks from any profiler. To draw one, name it in place of a scenario.")
     private List<Path> compared = new ArrayList<>();
 
     @Option(
@@ -144,6 +148,8 @@ final class FlameCommand extends LaunchingCommand {
                             PositionalArguments.of(spec.commandLine(), words).forBuild(),
                             List.of())
                     .draw(new SuiteFlame(console.directory().resolve(output), treeOptions.metric()));
+        } else if (compared.isEmpty() && namesFile()) {
+            new SavedGraph(graph).draw(List.of(Path.of(words.get(0))));
         } else if (compared.isEmpty()) {
             PositionalArguments arguments = PositionalArguments.of(spec.commandLine(), words);
             Optional<Long> messages = arguments.messages();
@@ -151,11 +157,20 @@ final class FlameCommand extends LaunchingCommand {
             new CallTreeRun(jvmOptions.session(console, cleanup), subject, treeOptions.shape(), sideBySide, wholeCost)
                     .draw(graph, messages, baseline, savedBaseline);
         } else if (words.isEmpty()) {
-            graph.drawDifference(compared.get(0), compared.get(1));
+            new SavedGraph(graph).draw(compared);
         } else {
             throw new UsageException("'" + words.get(0) + "' cannot be combined with --diff, which measures nothing");
         }
         console.err().println("Wrote " + output);
         return ExitCode.WITHIN_LIMITS.code();
+    }
+
+    /** A scenario may share its name with a script, but hardly with a file that has an extension. */
+    private boolean namesFile() {
+        List<String> names = PositionalArguments.of(spec.commandLine(), words).names();
+        return words.size() == 1
+                && names.size() == 1
+                && names.get(0).contains(".")
+                && Files.isRegularFile(console.directory().resolve(names.get(0)));
     }
 }

@@ -5,6 +5,7 @@ import dev.postage.report.cli.options.JvmOptions;
 import dev.postage.report.cli.options.LoadOptions;
 import dev.postage.report.cli.options.MetricIdConverter;
 import dev.postage.report.cli.options.ProgramOptions;
+import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.console.Console;
 import dev.postage.report.cost.MetricId;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
         })
 final class InitCommand extends LaunchingCommand {
 
-    @Option(names = "--force", description = "Overwrite an existing postage.yaml.")
+    @Option(names = "--force", description = "Overwrite an existing postage.yaml, instead of adding a scenario to it.")
     private boolean force;
 
     @Option(
@@ -66,7 +67,7 @@ final class InitCommand extends LaunchingCommand {
     }
 
     @Override
-    public Integer call() throws LaunchException, IOException, InterruptedException {
+    public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
         ScenarioPlan plan = program.plan(words, console).withMetrics(MetricId.requested(metrics));
         if (BenchmarkSuite.isStartedBy(plan.program()) && program.givenMiddle().isPresent()) {
             throw new UsageException(
@@ -76,6 +77,7 @@ final class InitCommand extends LaunchingCommand {
         MessageCount messages = program.givenMiddle()
                 .map(given -> MessageCount.exactly(List.of(1L, given, 2 * given)))
                 .orElseGet(program::messages);
-        return new ConfigurationStarter(jvmOptions.session(console, cleanup)).write(plan, messages, force);
+        return new ConfigurationStarter(jvmOptions.session(console, cleanup))
+                .write(plan, messages, program.givenMiddle(), force);
     }
 }

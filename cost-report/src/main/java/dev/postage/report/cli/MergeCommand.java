@@ -80,6 +80,12 @@ final class MergeCommand implements Callable<Integer> {
             description = "Write the costs in the format of github-action-benchmark (customSmallerIsBetter).")
     private Optional<Path> benchmarkJson = Optional.empty();
 
+    @Option(
+            names = "--bencher-json",
+            paramLabel = "FILE",
+            description = "Write the costs in version 1 of the Bencher Metric Format.")
+    private Optional<Path> bencherJson = Optional.empty();
+
     @Option(names = "--chart", paramLabel = "FILE", description = "Write an SVG bar chart with one row per file.")
     private Optional<Path> chart = Optional.empty();
 
@@ -103,7 +109,8 @@ final class MergeCommand implements Callable<Integer> {
                 .to(Format.CHART, chart)
                 .to(Format.JUNIT_XML, junitXml)
                 .to(Format.CODE_QUALITY, codeQuality)
-                .to(Format.BENCHMARK_JSON, benchmarkJson);
+                .to(Format.BENCHMARK_JSON, benchmarkJson)
+                .to(Format.BENCHER_JSON, bencherJson);
         writer.requireWritable();
         Map<String, Result> reports = new ReportFiles(console.directory()).readLabelled(files);
         Result report = Shards.merge(reports);

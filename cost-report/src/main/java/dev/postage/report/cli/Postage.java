@@ -45,12 +45,11 @@ final class Postage implements Runnable {
      */
     static int execute(Console console, Cleanup cleanup, String... arguments) {
         int code = MemoryGuard.run(console, () -> executed(console, cleanup, arguments));
-        // a PrintStream swallows its errors
-        console.summary().print(console.out().checkError() ? ExitCode.FAILED.code() : code);
-        if (!console.out().checkError()) {
+        console.summary().print(console.hasLostOutput() ? ExitCode.FAILED.code() : code);
+        if (!console.hasLostOutput()) {
             return code;
         }
-        console.note("could not write the whole result to standard output: the pipe was closed or the disk is full");
+        console.note("could not write the whole result to standard output. Check that the disk is not full");
         return ExitCode.FAILED.code();
     }
 
@@ -62,6 +61,9 @@ final class Postage implements Runnable {
                 }
             }
             return commandLine(console, cleanup, arguments).execute(arguments);
+        } catch (DelegatedCommand.OutputFailed e) {
+            // the caller decides whether that is a failure
+            return ExitCode.WITHIN_LIMITS.code();
         }
     }
 

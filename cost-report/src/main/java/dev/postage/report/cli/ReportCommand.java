@@ -139,6 +139,7 @@ final class ReportCommand implements Callable<Integer> {
                 .flatMap(line -> FailureHandler.options(line).stream())
                 // check and count would write this file, which the user probably wants to have read
                 .filter(option -> !option.equals("--json"))
+                .filter(option -> !option.equals("--watch"))
                 .distinct()
                 .toList();
         for (String option : Typos.optionsIn(

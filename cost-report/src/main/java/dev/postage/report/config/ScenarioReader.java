@@ -54,7 +54,9 @@ record ScenarioReader(ProgramReader programs, SchemaVersion schema) {
                 threads(section),
                 clock.orElse(schema.clock()),
                 List.of());
-        List<Limit> limits = section.values("limits", node -> SizesReader.limit(node, section));
+        List<Limit> limits = section.optional(
+                        "limits", all -> ValueParsers.limits(all, node -> SizesReader.limit(node, section)))
+                .orElse(List.of());
         List<MetricId> metrics = section.values("metrics", ValueParsers::metric);
         return new ConfiguredScenario(
                 new Scenario(name, expectation, placement(section)),

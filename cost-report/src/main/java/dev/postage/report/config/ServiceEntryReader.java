@@ -36,7 +36,8 @@ record ServiceEntryReader(ProgramReader programs) {
                 Scenario.of(name, Expectation.OPEN),
                 SizesReader.addTo(plan, section)
                         .withMetrics(MetricId.requested(section.values("metrics", ValueParsers::metric))),
-                section.values("limits", ServiceEntryReader::totalLimit),
+                section.optional("limits", node -> ValueParsers.limits(node, ServiceEntryReader::totalLimit))
+                        .orElse(List.of()),
                 section.optional("default", ValueParsers::bool).orElse(true),
                 Optional.empty(),
                 section.optional("endpoints", node -> ValueParsers.limitsByPattern(node, endpointLimit))

@@ -64,6 +64,28 @@ final class ValueParsers {
                 .orElseThrow(() -> new ConfigurationException(node.position(), MetricId.unknown(text)));
     }
 
+    /** Reads a list of limits, in which {@code objects: 160} stands for {@code objects<=160}; or a section of such keys. */
+    static List<Limit> limits(YamlNode node, YamlMapping.Parser<Limit> parser) throws ConfigurationException {
+        List<Limit> limits = new ArrayList<>();
+        for (YamlNode item : YamlMapping.list(node, each -> each)) {
+            for (YamlNode text : item instanceof YamlMapping section ? asTexts(section) : List.of(item)) {
+                limits.add(parser.read(text));
+            }
+        }
+        return limits;
+    }
+
+    private static List<YamlNode> asTexts(YamlMapping section) throws ConfigurationException {
+        List<YamlNode> texts = new ArrayList<>();
+        for (Map.Entry<String, YamlMapping.Entry> entry : section.entries().entrySet()) {
+            YamlNode values = entry.getValue().value();
+            for (String value : YamlMapping.texts(values)) {
+                texts.add(new YamlNode.Text(entry.getValue().key(), values.path(), entry.getKey() + "<=" + value));
+            }
+        }
+        return texts;
+    }
+
     /** Reads a limit such as {@code objects<=160}. */
     static Limit limit(YamlNode node) throws ConfigurationException {
         String text = YamlMapping.text(node);
@@ -78,7 +100,7 @@ final class ValueParsers {
     /** Reads a section whose keys are patterns for names, each with a list of limits. */
     static List<ScopedLimit> limitsByPattern(YamlNode node, YamlMapping.Parser<Limit> parser)
             throws ConfigurationException {
-        Map<String, List<Limit>> rows = YamlMapping.section(node).all(list -> YamlMapping.list(list, parser));
+        Map<String, List<Limit>> rows = YamlMapping.section(node).all(list -> limits(list, parser));
         List<ScopedLimit> all = new ArrayList<>();
         rows.forEach((pattern, limits) -> limits.forEach(limit -> all.add(new ScopedLimit(new Glob(pattern), limit))));
         return all;

@@ -6,6 +6,7 @@ import dev.postage.report.files.OutputFile;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -38,26 +39,30 @@ public record Console(
      *
      * @param out receives the result and nothing else
      * @param err receives progress, failures and the output of measured programs
+     * @param closedPipe watches {@code out}
      */
-    public record Streams(PrintStream out, PrintStream err, boolean outIsTerminal, boolean errIsTerminal) {}
+    public record Streams(
+            PrintStream out, PrintStream err, boolean outIsTerminal, boolean errIsTerminal, ClosedPipe closedPipe) {}
 
     /** The console of this process. It writes UTF-8 in every locale. */
     public static Console ofProcess() {
         Progress progress = new Progress();
+        ClosedPipe closedPipe = new ClosedPipe();
         return new Console(
                 new Console.Streams(
-                        stream(FileDescriptor.out, progress),
-                        stream(FileDescriptor.err, progress),
+                        stream(closedPipe.watching(new FileOutputStream(FileDescriptor.out)), progress),
+                        stream(new FileOutputStream(FileDescriptor.err), progress),
                         StandardStream.OUT.isTerminal(),
-                        StandardStream.ERR.isTerminal()),
+                        StandardStream.ERR.isTerminal(),
+                        closedPipe),
                 LocaleCheck.environment(),
                 Path.of("").toAbsolutePath(),
                 new SummaryLine(),
                 progress);
     }
 
-    private static PrintStream stream(FileDescriptor descriptor, Progress progress) {
-        return new PrintStream(progress.yieldingTo(new FileOutputStream(descriptor)), true, StandardCharsets.UTF_8);
+    private static PrintStream stream(OutputStream target, Progress progress) {
+        return new PrintStream(progress.yieldingTo(target), true, StandardCharsets.UTF_8);
     }
 
     public PrintStream out() {
@@ -66,6 +71,12 @@ public record Console(
 
     public PrintStream err() {
         return streams.err;
+    }
+
+    /** Whether a part of the result could not be written, although somebody was waiting for it. */
+    public boolean hasLostOutput() {
+        // a PrintStream swallows its errors
+        return out().checkError() && !streams.closedPipe.wasSeen();
     }
 
     /** Whether progress is a line that updates itself: on a terminal, but not on a build server. */

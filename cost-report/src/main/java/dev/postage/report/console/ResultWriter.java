@@ -1,5 +1,7 @@
 package dev.postage.report.console;
 
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportStreams;
 import dev.postage.report.document.format.BenchmarkJson;
@@ -36,6 +38,7 @@ public final class ResultWriter {
     private final boolean verbose;
     private final Map<Format, Path> files = new EnumMap<>(Format.class);
     private boolean showsLines;
+    private MetricId rankedBy = Metric.INSTRUCTIONS;
     private String previewed = "";
     private String previewedStatements = "";
     private boolean noSource;
@@ -49,7 +52,8 @@ public final class ResultWriter {
         CHART,
         JUNIT_XML,
         CODE_QUALITY,
-        BENCHMARK_JSON
+        BENCHMARK_JSON,
+        BENCHER_JSON
     }
 
     /** @param verbose whether the terminal also gets the details */
@@ -68,6 +72,16 @@ public final class ResultWriter {
     public ResultWriter showingLines(boolean shown) {
         showsLines = shown;
         return this;
+    }
+
+    /** Chooses the metric by which the terminal ranks source lines. */
+    public ResultWriter rankingBy(MetricId metric) {
+        rankedBy = metric;
+        return this;
+    }
+
+    public MetricId rankedBy() {
+        return rankedBy;
     }
 
     /** Keeps the result for {@code postage report --details}, because measuring it again would take long. */
@@ -155,7 +169,7 @@ public final class ResultWriter {
                 .map(id -> "For details, run 'postage report --details " + id + "'." + inBuild)
                 .orElse(TerminalReport.HINT);
         String whole = showsLines
-                ? TerminalReport.withLines(result, coloured, verbose, hint)
+                ? TerminalReport.withLines(result, rankedBy, coloured, verbose, hint)
                 : TerminalReport.render(result, coloured, new Verbosity(verbose, allTests), hint);
         String text = whole.substring(whole.startsWith(previewed) ? previewed.length() : 0)
                 .replace(previewedStatements, "");
@@ -217,6 +231,7 @@ public final class ResultWriter {
                 case JUNIT_XML -> JUnitXml.render(result);
                 case CODE_QUALITY -> CodeQualityJson.render(result, new JobAnnotations(console).sources());
                 case BENCHMARK_JSON -> BenchmarkJson.render(result);
+                case BENCHER_JSON -> BenchmarkJson.forBencher(result);
             };
             write(format, text);
         }

@@ -5,11 +5,13 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ServiceRow;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -61,18 +63,30 @@ public record Cost(
 
     /** A copy that is known to leave out the bytecode of these JDK methods. */
     public Cost withUncountedCalls(List<String> calls) {
-        return diagnosed(known -> new CostDiagnosis(calls, known.lines(), known.sizes()));
+        return diagnosed(known -> new CostDiagnosis(calls, known.lines(), known.sizes(), known.peak()));
     }
 
     /** A copy with the cost by source line. */
     public Cost withLines(LineCosts byLine) {
         return diagnosed(known ->
-                new CostDiagnosis(known.uncountedCalls(), byLine, known.sizes().withLines(byLine)));
+                new CostDiagnosis(known.uncountedCalls(), byLine, known.sizes().withLines(byLine), known.peak()));
     }
 
     /** A copy with the cost at several sizes. */
     public Cost withSizes(SizeCosts bySize) {
-        return diagnosed(known -> new CostDiagnosis(known.uncountedCalls(), known.lines(), bySize));
+        return diagnosed(known -> new CostDiagnosis(known.uncountedCalls(), known.lines(), bySize, known.peak()));
+    }
+
+    /** A copy with the peak memory, or with the reason why that is unknown. */
+    public Cost withPeak(Peak peak) {
+        Cost explained = diagnosed(
+                known -> new CostDiagnosis(known.uncountedCalls(), known.lines(), known.sizes(), Optional.of(peak)));
+        if (peak.problem().isPresent()) {
+            return explained;
+        }
+        Counts total = peak.over(figures.messages());
+        List<Counts> byRepeat = Collections.nCopies(stability.repeats().size(), total);
+        return new AddedMetrics(List.of(Peak.METRIC.label()), total, byRepeat, Spread.none(total)).addedTo(explained);
     }
 
     /** A diagnosis holds for both windows. */
@@ -166,7 +180,9 @@ public record Cost(
 
     /** Why built-in metrics are missing from {@link #metrics()}: sentences for the user, by label. */
     public SortedMap<String, String> uncountedMetrics() {
-        return runs.uncountedMetrics();
+        SortedMap<String, String> reasons = new TreeMap<>(runs.uncountedMetrics());
+        diagnosis.peak().flatMap(Peak::problem).ifPresent(problem -> reasons.put(Peak.METRIC.label(), problem));
+        return reasons;
     }
 
     /** The steady cost per message. */

@@ -1,6 +1,7 @@
 package dev.postage.report.cost;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What further runs and the class files have shown about a {@link Cost}.
@@ -8,9 +9,12 @@ import java.util.List;
  * @param uncountedCalls JDK methods that the counted code calls, but whose bytecode the JVM never runs
  * @param lines the steady cost by source line, if that was measured
  * @param sizes the steady cost at each size, if the scenario has sizes; all other numbers are then those of the largest
+ * @param peak the peak memory, if it was asked for
  */
-public record CostDiagnosis(List<String> uncountedCalls, LineCosts lines, SizeCosts sizes) {
-    static final CostDiagnosis NONE = new CostDiagnosis(List.of(), LineCosts.NONE, SizeCosts.NONE);
+public record CostDiagnosis(List<String> uncountedCalls, LineCosts lines, SizeCosts sizes, Optional<Peak> peak) {
+    /** Nothing further is known. */
+    public static final CostDiagnosis NONE =
+            new CostDiagnosis(List.of(), LineCosts.NONE, SizeCosts.NONE, Optional.empty());
 
     public CostDiagnosis {
         uncountedCalls = List.copyOf(uncountedCalls);

@@ -22,6 +22,7 @@ public enum LimitProfile {
             retained.objects         +10%+0.5
             retained.bytes           +10%+32
             retained.direct          +10%+64
+            peak.bytes               +25%+4096
             socket.writes            +5%+0.2
             socket.bytes.written     +10%+64
             socket.connections       +5%+0.1

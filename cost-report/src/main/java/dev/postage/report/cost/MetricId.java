@@ -43,10 +43,10 @@ public sealed interface MetricId permits Metric, ExtraMetric {
         return metrics.stream().filter(metric -> metric instanceof ExtraMetric).toList();
     }
 
-    /** The labels of those among these metrics that the agent only counts on request. */
+    /** The labels of those among these metrics that are only measured on request. */
     static List<String> requested(Collection<MetricId> metrics) {
         return metrics.stream()
-                .filter(metric -> metric.type().onRequest())
+                .filter(metric -> metric.type().onRequest() || metric.type().isPeak())
                 .map(MetricId::label)
                 .toList();
     }

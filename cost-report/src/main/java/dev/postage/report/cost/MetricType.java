@@ -23,6 +23,8 @@ public enum MetricType {
     RETAINED_BYTES("retained.bytes", "bytes retained", Argument.NONE),
     /** Memory outside the heap that is still allocated after the message. */
     RETAINED_DIRECT("retained.direct", "bytes of direct memory retained", Argument.NONE),
+    /** The most that one message has alive at once, of what it has allocated. It is only measured on request. */
+    PEAK_BYTES("peak.bytes", "bytes alive at once", Argument.NONE),
     /** System calls that write to a socket. */
     SOCKET_WRITES("socket.writes", "socket writes", Argument.NONE),
     /** Bytes written to sockets. */
@@ -138,7 +140,7 @@ public enum MetricType {
         return argument != Argument.NONE;
     }
 
-    /** Whether it is one of the metrics that are always measured besides the three standard ones. They never decide exactness. */
+    /** Whether it is a metric without an argument, besides the three standard ones. They never decide exactness. */
     public boolean isBuiltIn() {
         return !onRequest() && this != INSTRUCTIONS && this != OBJECTS && this != BYTES;
     }
@@ -148,6 +150,11 @@ public enum MetricType {
         return this == RETAINED_OBJECTS || this == RETAINED_BYTES || this == RETAINED_DIRECT;
     }
 
+    /** Whether it is the peak memory, which takes a JVM of its own. */
+    public boolean isPeak() {
+        return this == PEAK_BYTES;
+    }
+
     /** Whether it is the estimate of time, which is computed from the other counts and a table of prices. */
     public boolean isTime() {
         return this == TIME;
@@ -155,7 +162,7 @@ public enum MetricType {
 
     /** Whether the counted methods, lines and call paths each have a share of it. */
     public boolean belongsToMethods() {
-        return !isRetained() && !isMeasured() && !isBackground();
+        return !isRetained() && !isPeak() && !isMeasured() && !isBackground();
     }
 
     /** Whether it is an estimate for the threads that are not counted. */

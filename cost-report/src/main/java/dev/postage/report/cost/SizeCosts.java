@@ -5,6 +5,7 @@ import dev.postage.report.cost.size.Complexity;
 import dev.postage.report.cost.size.Curve;
 import dev.postage.report.cost.size.Scaling;
 import dev.postage.report.cost.size.SizeSample;
+import dev.postage.report.runs.Counts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +46,28 @@ public record SizeCosts(List<SizeSample> samples, Optional<Scaling> scaling, Opt
                 .map(MetricId::label)
                 .toList();
         return new SizeCosts(samples, Optional.of(Scaling.of(samples, metrics)), predicted);
+    }
+
+    /**
+     * A copy with a curve of the peak memory. It is flat if the errors allow that.
+     *
+     * @param bySize one for each sample
+     */
+    public SizeCosts withPeaks(SortedMap<Long, Peak> bySize) {
+        if (samples.isEmpty()) {
+            return this;
+        }
+        Peak atLargest = bySize.get(bySize.lastKey());
+        boolean flat = bySize.values().stream().allMatch(atLargest::mayEqual);
+        List<SizeSample> all = new ArrayList<>();
+        for (SizeSample sample : samples) {
+            Counts peak = (flat ? atLargest : bySize.get(sample.size())).over(sample.messages());
+            all.add(new SizeSample(
+                    sample.size(), sample.messages(), sample.total().plus(peak), sample.methods(), sample.lines()));
+        }
+        List<String> metrics = Stream.concat(curves().map(Curve::metric), Stream.of(Peak.METRIC.label()))
+                .toList();
+        return new SizeCosts(all, Optional.of(Scaling.of(all, metrics)), predicted);
     }
 
     /** Whether any metric grows faster than the size. */

@@ -35,6 +35,11 @@ public record SteadyLines(
                 LineCollector.linesOf(tree), owners.split(byCaller(tree)), SystemWork.in(tree), Map.of());
     }
 
+    /** The whole cost, including what belongs to no line. */
+    public Counts total() {
+        return owners.values().stream().reduce(Counts.ZERO, Counts::plus);
+    }
+
     /** Charges each path to its last method outside the JDK, if it has one. */
     private static Map<MethodKey, Counts> byCaller(CallTree tree) {
         Owners standard = Owners.standard();

@@ -14,6 +14,12 @@ final class DocumentReader {
 
     static ReportDocument read(String text) throws DocumentException {
         JsonNode root = parse(text);
+        if (root.path(0).has("jmhVersion")) {
+            throw new DocumentException(
+                    "/",
+                    "this is a result of JMH, which has times but no counts. To count the same benchmarks, run"
+                            + " 'postage report -- -jar benchmarks.jar'");
+        }
         long schema = bind(root, Head.class).schema();
         if (schema != ReportDocument.SCHEMA && schema != ReportDocument.SCHEMA_WITH_SUITES) {
             throw new DocumentException(

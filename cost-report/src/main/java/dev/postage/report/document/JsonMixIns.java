@@ -5,10 +5,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.code.changes.CodeChange;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cause;
@@ -27,6 +29,7 @@ import dev.postage.report.cost.size.Curve;
 import dev.postage.report.cost.size.Formula;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.RunCosts;
+import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.result.AtLeast;
 import dev.postage.report.result.OmittedIfEmpty;
 import dev.postage.report.result.Result;
@@ -93,6 +96,7 @@ final class JsonMixIns {
             Map.entry(LimitCheck.class, CheckShape.class),
             Map.entry(Acceptance.class, AcceptanceShape.class),
             Map.entry(Curve.class, CurveShape.class),
+            Map.entry(Waste.class, WasteShape.class),
             Map.entry(Obstacle.OtherThreads.class, OthersShape.class),
             Map.entry(ReplacedLimit.class, ReplacedShape.class),
             Map.entry(Origin.class, OriginShape.class),
@@ -141,6 +145,14 @@ final class JsonMixIns {
         @JsonValue
         String label();
     }
+
+    private record WasteShape(
+            String rule,
+            LineCost line,
+            String remedy,
+
+            @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean needsEqualMessages) {}
 
     private interface Keyed {
         @JsonValue

@@ -1,5 +1,6 @@
 package dev.postage.report.launch;
 
+import dev.postage.report.runs.MetricLabels;
 import dev.postage.report.runs.ThreadFilter;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  * @param excluded class name patterns left uncounted
  * @param threads the threads that do the work
  * @param clock the clock that the program sees
- * @param metrics the labels of the metrics that the agent only counts on request, such as
+ * @param metrics the labels of the metrics that are only measured on request, such as
  *     {@code calls(com.acme.Prices#lookUp)}
  */
 public record CountingRules(
@@ -29,6 +30,11 @@ public record CountingRules(
         inside = List.copyOf(inside);
         excluded = List.copyOf(excluded);
         metrics = metrics.stream().distinct().sorted().toList();
+    }
+
+    /** The labels of the metrics that the agent is asked to count. Peak memory takes a run of its own. */
+    public List<String> countedMetrics() {
+        return metrics.stream().filter(MetricLabels::isRequested).toList();
     }
 
     /** The same rules for other methods. */

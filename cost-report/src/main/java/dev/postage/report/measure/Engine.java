@@ -140,6 +140,20 @@ public final class Engine implements AutoCloseable {
         return explaining(listener).lines(plan, cost, classes, owners);
     }
 
+    /** The same for the program's own code. */
+    public LineCosts ownLines(ScenarioPlan plan, Cost cost, Owners owners, Listener listener)
+            throws InterruptedException {
+        return lines(plan, cost, LineMeasurement.ownCode(cost.runs()), owners, listener);
+    }
+
+    /**
+     * The lines of a program that has been edited since its cost was measured, in as few runs as that cost needed.
+     * Nothing confirms them, and they lack any new work outside its message loop.
+     */
+    public LineCosts linesAfterEdit(ScenarioPlan plan, Cost earlier, Owners owners) throws InterruptedException {
+        return explaining(new Listener() {}).linesAfterEdit(plan, earlier, owners);
+    }
+
     /**
      * The lines that a cost has, and those of its cold start unless that run fails.
      *
@@ -147,7 +161,8 @@ public final class Engine implements AutoCloseable {
      */
     public LineCosts coldLines(ScenarioPlan plan, Cost cost, List<String> classes, Listener listener)
             throws InterruptedException {
-        return explaining(listener).coldLines(plan, cost, classes.isEmpty() ? LineMeasurement.ownCode(cost) : classes);
+        return explaining(listener)
+                .coldLines(plan, cost, classes.isEmpty() ? LineMeasurement.ownCode(cost.runs()) : classes);
     }
 
     private ExplainingRuns explaining(Listener listener) {

@@ -65,14 +65,18 @@ record ExplainingRuns(EngineResources resources, Listener listener) {
             return explained(judged, plan, when);
         }
         ScenarioPlan sized = LineRun.needsExplaining(judged) ? plan : plan.atLargestSize();
-        LineCosts lines = lines(sized, judged.cost(), LineMeasurement.ownCode(judged.cost()), request.owners());
+        LineCosts lines = lines(
+                sized, judged.cost(), LineMeasurement.ownCode(judged.cost().runs()), request.owners());
         return explained(LineRun.apply(lines, judged, judge), plan, when);
     }
 
     /** Adds the lines of the cold start and the holders of a leak, if the verdict calls for them. */
     private Judged explained(Judged judged, ScenarioPlan plan, LineRun when) throws InterruptedException {
         Judged all = when.isForColdStartOf(judged)
-                ? judged.withLines(coldLines(plan, judged.cost(), LineMeasurement.ownCode(judged.cost())))
+                ? judged.withLines(coldLines(
+                        plan,
+                        judged.cost(),
+                        LineMeasurement.ownCode(judged.cost().runs())))
                 : judged;
         return when.isFor(judged) ? withLeaks(all, plan) : all;
     }
@@ -80,6 +84,14 @@ record ExplainingRuns(EngineResources resources, Listener listener) {
     LineCosts lines(ScenarioPlan plan, Cost cost, List<String> classes, Owners owners) throws InterruptedException {
         try (RunnerFactory runners = resources.runners(listener)) {
             return new LineMeasurement(runners.byPath(plan, /* wholeRun= */ false), owners).of(cost, classes);
+        } catch (LaunchException e) {
+            return LineCosts.failed(e.getMessage());
+        }
+    }
+
+    LineCosts linesAfterEdit(ScenarioPlan plan, Cost earlier, Owners owners) throws InterruptedException {
+        try (RunnerFactory runners = resources.runners(listener)) {
+            return new LineMeasurement(runners.byPath(plan, /* wholeRun= */ false), owners).afterEdit(earlier);
         } catch (LaunchException e) {
             return LineCosts.failed(e.getMessage());
         }

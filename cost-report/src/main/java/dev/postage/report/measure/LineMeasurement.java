@@ -2,7 +2,6 @@ package dev.postage.report.measure;
 
 import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.report.code.classpath.ClassFiles;
-import dev.postage.report.code.classpath.ClassPath;
 import dev.postage.report.code.classpath.SourceMatcher;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
@@ -15,6 +14,7 @@ import dev.postage.report.cost.methods.TreeMethods;
 import dev.postage.report.cost.size.SizeSample;
 import dev.postage.report.cost.waste.RepeatedWork;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Program;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
@@ -23,6 +23,7 @@ import dev.postage.report.runs.MethodEntries;
 import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Run;
+import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,11 +49,10 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
     }
 
     /** The packages and classes of the program's own code. */
-    static List<String> ownCode(Cost cost) {
+    static List<String> ownCode(RunSet runs) {
         return Stream.concat(
                         Stream.of(UNNAMED_PACKAGE),
-                        OwnCode.of(cost.runs().fingerprint()).prefixes().stream()
-                                .sorted())
+                        OwnCode.of(runs.fingerprint()).prefixes().stream().sorted())
                 .toList();
     }
 
@@ -63,23 +63,45 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
      */
     LineCosts of(Cost cost, List<String> classes) throws InterruptedException {
         try {
-            ClassPath classPath = runs.plan().program().classPath();
-            SourceMatcher sources = new SourceMatcher(classPath);
+            SourceMatcher sources = new SourceMatcher(runs.plan().program().classPath());
             CallTree withEntries =
                     tree(cost, cost.figures().messages(), cost.figures().steady(), classes);
             warnIfRough(cost, withEntries);
-            CallTree tree = MethodEntries.removedFrom(withEntries);
-            OwnCode own = OwnCode.of(cost.runs().fingerprint());
-            LineCosts lines = LineCosts.of(tree, owners.with(own))
-                    .withSources(sources::of)
-                    .withMethods(new TreeMethods(new ClassFiles(classPath)::find).in(withEntries))
-                    .withCalls(CallSites.of(tree, classes), CallSites.NONE)
-                    .withSmallerSizes(smallerSizes(cost, classes));
-            return new WasteSearch(runs.plan().program()).addTo(lines, tree, cost, new RepeatedWork(watched));
+            return lines(withEntries, cost, classes, sources).withSmallerSizes(smallerSizes(cost, classes));
         } catch (LaunchException e) {
             runs.listener().warning("The source lines could not be measured: " + e.getMessage());
             return LineCosts.failed(e.getMessage());
         }
+    }
+
+    /** See {@link Engine#linesAfterEdit}. A cost whose lines would take minutes gets none. */
+    LineCosts afterEdit(Cost earlier) throws LaunchException, InterruptedException {
+        Extrapolation whole = Extrapolation.of(earlier);
+        if (whole.isFarOver()) {
+            return LineCosts.failed("the messages are too expensive");
+        }
+        List<String> classes = ownCode(earlier.runs());
+        SourceMatcher sources = new SourceMatcher(runs.plan().program().classPath());
+        long larger = earlier.runs().upper().n();
+        if (!hasLoop(earlier, larger, whole.deliveries())) {
+            return lines(difference(larger - whole.deliveries(), larger, classes), earlier, classes, sources);
+        }
+        Run run = runs.withOneDate(() -> runs.runByLine(larger, classes, whole.deliveries()));
+        if (run.activity().laps().isEmpty()) {
+            return LineCosts.failed("the message loop is gone");
+        }
+        watched.addAll(RepeatedCall.in(run.fingerprint().entries()));
+        return lines(afterWarmUp(run), earlier, classes, sources);
+    }
+
+    private LineCosts lines(CallTree withEntries, Cost cost, List<String> classes, SourceMatcher sources) {
+        Program program = runs.plan().program();
+        CallTree tree = MethodEntries.removedFrom(withEntries);
+        LineCosts lines = LineCosts.of(tree, owners.with(OwnCode.of(cost.runs().fingerprint())))
+                .withSources(sources::of)
+                .withMethods(new TreeMethods(new ClassFiles(program.classPath())::find).in(withEntries))
+                .withCalls(CallSites.of(tree, classes), CallSites.NONE);
+        return new WasteSearch(program).addTo(lines, tree, cost, new RepeatedWork(watched));
     }
 
     /** Adds the lines of the cold start to those that the cost has. If the run fails, it has only those. */
@@ -151,10 +173,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
         }
         long larger =
                 messages == cost.figures().messages() ? cost.runs().upper().n() : 2 * deliveries;
-        Optional<Laps> laps = cost.runs().upper().activity().laps();
-        boolean foundLoop = laps.isPresent()
-                && laps.get().match(cost.runs().steady(), cost.runs().messages());
-        if (foundLoop && cost.repeatable() && larger == 2 * deliveries) {
+        if (hasLoop(cost, larger, deliveries)) {
             Run run = runs.withOneDate(() -> runs.runByLine(larger, classes, deliveries));
             CallTree tree = afterWarmUp(run);
             if (whole.isMatchedBy(tree.total(), cost.metrics())) {
@@ -163,6 +182,15 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
             }
         }
         return difference(larger - deliveries, larger, classes);
+    }
+
+    /** Whether the later half of the laps can stand for the steady messages. */
+    private static boolean hasLoop(Cost cost, long larger, long deliveries) {
+        Optional<Laps> laps = cost.runs().upper().activity().laps();
+        return laps.isPresent()
+                && laps.get().match(cost.runs().steady(), cost.runs().messages())
+                && cost.repeatable()
+                && larger == 2 * deliveries;
     }
 
     private static CallTree afterWarmUp(Run run) {

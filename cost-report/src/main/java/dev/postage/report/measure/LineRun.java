@@ -4,6 +4,7 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.verdict.Culprits;
+import dev.postage.report.verdict.Gain;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.ScenarioOnPlatform;
 import dev.postage.report.verdict.overall.ScenarioNotices;
@@ -14,8 +15,8 @@ public enum LineRun {
     /** Never. */
     NEVER,
     /**
-     * After a limit is broken, if the cost grows faster than the size of a message, if another platform may have moved
-     * it, or if a notice depends on the lines.
+     * After a limit is broken or a notable gain, if the cost grows faster than the size of a message, if another
+     * platform may have moved it, or if a notice depends on the lines.
      */
     AFTER_FAILURE,
     /** Whatever the verdict, as for a baseline. */
@@ -26,7 +27,13 @@ public enum LineRun {
                 || (this == AFTER_FAILURE
                         && (needsExplaining(judged)
                                 || ScenarioOnPlatform.needsLines(judged)
-                                || ScenarioNotices.needsLines(judged)));
+                                || ScenarioNotices.needsLines(judged)
+                                || explainsGain(judged)));
+    }
+
+    private static boolean explainsGain(Judged judged) {
+        return Gain.metric(judged).isPresent()
+                && !judged.comparable().orElseThrow().breakdown().lines().isEmpty();
     }
 
     /** The result with its lines. They tell the program's growth from that of another platform, so it may be judged again. */

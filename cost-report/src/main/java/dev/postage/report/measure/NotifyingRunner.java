@@ -1,5 +1,6 @@
 package dev.postage.report.measure;
 
+import dev.postage.agent.counts.PeakMemory;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.RunStrategy.Next;
@@ -49,6 +50,19 @@ record NotifyingRunner(ScenarioRunner runner, ScenarioPlan plan, Listener listen
         Run run = runner.runByLine(plan, deliveries, classes, warmUp);
         listener.runEnds(subject(), deliveries);
         return run;
+    }
+
+    /**
+     * Runs it once, {@linkplain ScenarioRunner#runForPeak for the peak memory} of a message.
+     *
+     * @throws LaunchException if the run fails
+     */
+    PeakMemory runForPeak(long deliveries, PeakMemory.Message message, List<String> classes)
+            throws LaunchException, InterruptedException {
+        listener.runBegins(subject(), deliveries);
+        PeakMemory peak = runner.runForPeak(plan, deliveries, message, classes);
+        listener.runEnds(subject(), deliveries);
+        return peak;
     }
 
     /**

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /** Measures one scenario: makes the runs that its strategy asks for, subtracts them, and has the cost judged. */
 record ScenarioMeasurement(
@@ -46,17 +47,18 @@ record ScenarioMeasurement(
         try {
             Strategies strategies = strategies();
             List<Run> made = new ArrayList<>();
-            // whether a retry can help depends on the verdict, which needs all sizes
-            SizeCosts sizes = planned.plan().sizes().areSeveral()
-                    ? sizes(execute(strategies.withoutRetries(), made))
-                    : SizeCosts.NONE;
-            RunStrategy strategy = strategies.withRetries(measurement -> judged(List.of(measurement), sizes));
+            // whether a retry can help depends on the verdict, which needs all sizes and the peak
+            UnaryOperator<Cost> further =
+                    planned.plan().sizes().areSeveral() || PeakMeasurement.isAskedFor(planned.plan())
+                            ? further(execute(strategies.withoutRetries(), made))
+                            : UnaryOperator.identity();
+            RunStrategy strategy = strategies.withRetries(measurement -> judged(List.of(measurement), further));
             List<RunSet> measurements = execute(strategy, made);
             Optional<ScenarioResult> spinning = failureIfSpinning(measurements);
             if (spinning.isPresent()) {
                 return spinning.get();
             }
-            return judgedWithRetainedMemory(withStoredState(measurements, made), sizes);
+            return judgedWithRetainedMemory(withStoredState(measurements, made), further);
         } catch (LaunchException e) {
             runs.listener().failed(name, e.lastLines());
             return new Failed(name, e.getMessage(), e.kind());
@@ -84,7 +86,7 @@ record ScenarioMeasurement(
         if (!oneJvm && strategies.checksItself() && !OutlierFilter.agreed(measurements.get(0))) {
             return Optional.empty();
         }
-        Judged judged = judgedWithRetainedMemory(measurements, sizes(measurements));
+        Judged judged = judgedWithRetainedMemory(measurements, further(measurements));
         Cost cost = judged.cost();
         // interference would neither hit all segments of a run alike, nor repeat a baseline
         boolean undisturbed = oneJvm ? cost.repeatable() || judged.repeatsBaseline() : cost.exact();
@@ -140,27 +142,33 @@ record ScenarioMeasurement(
         return Strategies.of(BenchmarkRuns.chosen(request.series(), runs), planned);
     }
 
-    private SizeCosts sizes(List<RunSet> atLargest) throws LaunchException, InterruptedException {
-        if (!planned.plan().sizes().areSeveral()) {
-            return SizeCosts.NONE;
+    /** Measures the smaller sizes and the peak memory, if there are any to measure, and returns what adds them to a cost. */
+    private UnaryOperator<Cost> further(List<RunSet> atLargest) throws LaunchException, InterruptedException {
+        ScenarioPlan plan = planned.plan();
+        SizeCosts sizes = plan.sizes().areSeveral()
+                ? new SizeMeasurement(runs.runner().another(), plan, atLargest.get(0), runs.listener()).costs()
+                : SizeCosts.NONE;
+        if (!PeakMeasurement.isAskedFor(plan)) {
+            return cost -> cost.withSizes(sizes);
         }
-        return new SizeMeasurement(runs.runner().another(), planned.plan(), atLargest.get(0), runs.listener()).costs();
+        NotifyingRunner apart = new NotifyingRunner(runs.runner().anotherWithoutOutput(), plan, runs.listener());
+        return new PeakMeasurement(apart, atLargest.get(0)).with(sizes);
     }
 
-    private Judged judgedWithRetainedMemory(List<RunSet> counted, SizeCosts sizes)
+    private Judged judgedWithRetainedMemory(List<RunSet> counted, UnaryOperator<Cost> further)
             throws LaunchException, RunException, InterruptedException {
         RunSeries series = request.series();
         List<RunSet> measurements = counted;
-        Judged judged = judged(measurements, sizes);
+        Judged judged = judged(measurements, further);
         if (series.confirmed() || judged.build().isPresent()) {
             measurements = observing(counted, Observations.JDK_CLASSES, jdkClasses(judged.cost()));
-            judged = judged(measurements, sizes);
+            judged = judged(measurements, further);
         }
         boolean needsLiveMemory = series.retained()
                 ? MissingLiveMemory.canAdd(judged)
                 : MissingLiveMemory.isNeeded(judged, series.confirmed());
         if (needsLiveMemory) {
-            return judged(execute(new MissingLiveMemory(measurements), new ArrayList<>()), sizes);
+            return judged(execute(new MissingLiveMemory(measurements), new ArrayList<>()), further);
         }
         return judged;
     }
@@ -182,8 +190,8 @@ record ScenarioMeasurement(
         return ((RunStrategy.Done) step).measurements();
     }
 
-    private Judged judged(List<RunSet> measurements, SizeCosts sizes) {
-        return judge.apply(cost(planned, measurements, request.owners()).withSizes(sizes), planned.limits());
+    private Judged judged(List<RunSet> measurements, UnaryOperator<Cost> further) {
+        return judge.apply(further.apply(cost(planned, measurements, request.owners())), planned.limits());
     }
 
     static Cost cost(PlannedScenario planned, List<RunSet> measurements, Owners owners) {

@@ -59,7 +59,7 @@ record ServicePaths(ServiceRounds service) {
             List<ServiceSnapshot> all = byPath(
                     any.runs().lower().n(),
                     any.figures().messages(),
-                    LineMeasurement.ownCode(any),
+                    LineMeasurement.ownCode(any.runs()),
                     sizes,
                     withBackground);
             Set<String> names = rows.stream().map(row -> rowOf(row).name()).collect(Collectors.toSet());

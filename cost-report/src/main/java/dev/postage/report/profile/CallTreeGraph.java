@@ -1,6 +1,5 @@
 package dev.postage.report.profile;
 
-import dev.postage.report.baseline.CallTreeFile;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.baseline.StoredTree;
 import dev.postage.report.console.Console;
@@ -28,24 +27,26 @@ public record CallTreeGraph(Console console, FlameOutput output, MetricId metric
         FlameOutput.requireDrawable(metric);
     }
 
-    /**
-     * Draws the change from one saved tree to another.
-     *
-     * @throws IOException if a file cannot be read or written, or if the trees are not comparable
-     */
-    public void drawDifference(Path before, Path after) throws IOException {
-        StoredTree first = CallTreeFile.stored(console.directory().resolve(before));
-        StoredTree second = CallTreeFile.stored(console.directory().resolve(after));
-        requireMetric(first, before.toString());
-        requireMetric(second, after.toString());
-        requireComparable(first, second.recorded());
-        second.requireNoPartOf(first.recorded());
-        tellDoubts(Stream.of(first, second));
-        Optional<FlameOutput.Named> earlier = Optional.of(new FlameOutput.Named(before.toString(), first.recorded()));
-        requireSomething(second.recorded(), earlier);
-        OwnFrames own = OwnFrames.guess(
-                List.of(first.recorded().tree(), second.recorded().tree()));
-        draw(second.recorded(), earlier, Owners.standard(), own, List.of());
+    /** Draws one saved tree, or the change from the first of two to the second. */
+    void drawStored(List<Path> names, List<StoredTree> trees) throws IOException {
+        for (int i = 0; i < trees.size(); i++) {
+            requireMetric(trees.get(i), names.get(i).toString());
+        }
+        StoredTree first = trees.get(0);
+        StoredTree last = trees.get(trees.size() - 1);
+        requireComparable(first, last.recorded());
+        last.requireNoPartOf(first.recorded());
+        tellDoubts(trees.stream());
+        Optional<FlameOutput.Named> earlier = Optional.of(
+                        new FlameOutput.Named(names.get(0).toString(), first.recorded()))
+                .filter(any -> trees.size() > 1);
+        RecordedTree now = last.recorded();
+        requireSomething(now, earlier);
+        String packages = now.packages().isEmpty() ? first.recorded().packages() : now.packages();
+        OwnFrames own = packages.isEmpty()
+                ? OwnFrames.guess(List.of(first.recorded().tree(), now.tree()))
+                : OwnFrames.ofProgram(packages, now.tree());
+        draw(now, earlier, Owners.standard(), own, List.of());
     }
 
     /** A tree that was saved without the metric must not be taken for one in which it is zero. */

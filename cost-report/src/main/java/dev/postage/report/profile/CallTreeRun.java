@@ -9,6 +9,7 @@ import dev.postage.report.console.Console;
 import dev.postage.report.console.ConsoleProgress;
 import dev.postage.report.console.Session;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.flame.OwnFrames;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
@@ -65,7 +66,8 @@ public record CallTreeRun(
                 || saved.isPresent()
                 || saveAs.isPresent()
                 || graph.output().format().isEmpty();
-        RecordedTree tree = measure(count, saved, graph.metric(), whole, progress);
+        RecordedTree tree =
+                measure(count, saved, graph.metric(), whole, progress).withPackages(subject.packages());
         graph.requireCounted(tree);
         Optional<FlameOutput.Named> earlier = saved.isPresent()
                 ? Optional.of(graph.asBaseline(baseline.orElseThrow(), saved.get(), tree))
@@ -78,7 +80,7 @@ public record CallTreeRun(
                 tree,
                 earlier,
                 subject.owners(),
-                subject.ownFrames(tree.tree()),
+                OwnFrames.ofProgram(tree.packages(), tree.tree()),
                 progress.notes().stream().distinct().toList());
         if (saveAs.isPresent()) {
             save(tree, saveAs.get());

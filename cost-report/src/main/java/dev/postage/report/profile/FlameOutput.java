@@ -65,6 +65,10 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
             throw new UsageException("--metric " + metric.label()
                     + " cannot be drawn. To see the other threads, use --threads '*' --by-thread");
         }
+        if (metric.type().isPeak()) {
+            throw new UsageException("--metric " + metric.label()
+                    + " cannot be drawn. 'postage count' names its lines, and --metric bytes shows all allocations");
+        }
         if (metric.type().isMeasured()) {
             throw new UsageException("--metric " + metric.label()
                     + " cannot be drawn, because it is not a count. Use --metric socket.roundtrips");

@@ -16,7 +16,6 @@ import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.MessageCount;
 import dev.postage.report.runs.CallTree;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -62,11 +61,14 @@ public record GraphSubject(
                 Baselines.nextTo(configuration.file()));
     }
 
-    /** The user's code in a tree of this subject. Reads the class path, unless a start script hides it. */
+    /** The user's code in a tree of this subject. */
     public OwnFrames ownFrames(CallTree tree) {
-        return StartScript.of(plan.program()).isPresent()
-                ? OwnFrames.guess(List.of(tree))
-                : OwnFrames.ofProgram(plan.ownPackages(new OwnPackages()), tree);
+        return OwnFrames.ofProgram(packages(), tree);
+    }
+
+    /** The user's packages and classes, separated by spaces; empty if a start script hides the class path. */
+    String packages() {
+        return StartScript.of(plan.program()).isPresent() ? "" : plan.ownPackages(new OwnPackages());
     }
 
     /**

@@ -20,6 +20,7 @@ public record AdviceFilter(Predicate<Waste> kept) {
                 lines.startup(),
                 lines.advice().stream().filter(kept).toList(),
                 lines.methods(),
+                lines.gain(),
                 lines.ignoresDate());
     }
 }

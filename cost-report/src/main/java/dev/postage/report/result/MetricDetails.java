@@ -32,6 +32,7 @@ import java.util.Optional;
  * @param notices large growth that breaks no limit
  * @param acceptances the causes of its growth, in a comparison of commits
  * @param changedLibraries after a breach, the changes to libraries that may have caused it, the likeliest first
+ * @param peak present if the peak memory was measured
  */
 public record MetricDetails(
         Optional<PeerDetails> peers,
@@ -46,7 +47,8 @@ public record MetricDetails(
         Optional<PlatformEffect> otherPlatform,
         @OmittedIfEmpty List<LargeGrowth> notices,
         @OmittedIfEmpty List<Acceptance> acceptances,
-        @OmittedIfEmpty List<JarChange> changedLibraries) {
+        @OmittedIfEmpty List<JarChange> changedLibraries,
+        Optional<PeakDetails> peak) {
 
     static MetricDetails of(Judged judged) {
         Figures figures = judged.cost().figures();
@@ -63,7 +65,8 @@ public record MetricDetails(
                 ScenarioOnPlatform.of(judged).map(ScenarioOnPlatform::effect),
                 ScenarioNotices.notices(judged),
                 List.of(),
-                JarChanges.behindBreach(judged));
+                JarChanges.behindBreach(judged),
+                PeakDetails.of(judged.cost()));
     }
 
     MetricDetails with(List<Acceptance> causes) {
@@ -80,7 +83,8 @@ public record MetricDetails(
                 otherPlatform,
                 notices,
                 causes,
-                changedLibraries);
+                changedLibraries,
+                peak);
     }
 
     static List<MetricId> metrics(List<Verdict.Obstacle.UnmeasuredMetric> unmeasured) {

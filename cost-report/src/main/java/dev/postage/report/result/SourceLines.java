@@ -13,6 +13,7 @@ import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.LineCost;
 import dev.postage.report.verdict.Culprits;
+import dev.postage.report.verdict.Gain;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.overall.ScenarioNotices;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
  * @param startup the lines behind a cold start that has a notice, or that broke a limit along with the steady cost
  * @param advice the work that could be avoided, most expensive first
  * @param methods all lines of the methods that matter, the most important method first
+ * @param gain after a notable gain, the lines that have changed most, with their changes
  * @param ignoresDate whether the program read the date, but neither in these lines nor to learn what day it is
  */
 public record SourceLines(
@@ -46,10 +48,11 @@ public record SourceLines(
         Optional<Culprits> startup,
         @OmittedIfEmpty List<Waste> advice,
         @OmittedIfEmpty List<MethodLines> methods,
+        @OmittedIfEmpty List<LineCost> gain,
 
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean ignoresDate) {
-    private static final int MAX_BY_INSTRUCTIONS = 10;
+    private static final int MAX_BY_STANDARD_METRIC = 10;
     private static final int MAX_BY_OTHER_METRIC = 3;
 
     /** A line with no more than one part in this many, such as a closing brace, is not expensive in any program. */
@@ -83,6 +86,9 @@ public record SourceLines(
                 startup(judged),
                 lines.inefficiencies().waste(),
                 MethodLines.of(judged, culprits, costliest),
+                Gain.metric(judged).isPresent()
+                        ? Gain.lines(judged.comparable().orElseThrow(), judged.cost())
+                        : List.of(),
                 DateUse.isIncidental(judged.cost())));
     }
 
@@ -112,7 +118,7 @@ public record SourceLines(
                         .filter(line -> metric.of(line.counts())
                                 > Math.max(0, metric.of(cost.figures().steady()) / NEGLIGIBLE))
                         .sorted(Comparator.comparingLong(line -> -metric.of(line.counts())))
-                        .limit(metric == Metric.INSTRUCTIONS ? MAX_BY_INSTRUCTIONS : MAX_BY_OTHER_METRIC));
+                        .limit(metric instanceof Metric ? MAX_BY_STANDARD_METRIC : MAX_BY_OTHER_METRIC));
         return Stream.concat(largest, all.stream().filter(line -> wasteful.contains(line.position())))
                 .distinct()
                 .sorted(Comparator.comparingLong(line -> -line.counts().instructions()))

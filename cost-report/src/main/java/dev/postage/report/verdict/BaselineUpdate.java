@@ -7,6 +7,7 @@ import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.LineCost;
 import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +30,14 @@ public record BaselineUpdate(String scenario, Optional<Earlier> before, Figures 
      * @param conditions the conditions that have changed, except those that describe the program
      * @param changes the methods and types that changed; empty if the number of messages differs
      * @param jdk how much more the JDK's classes cost now, over all messages
+     * @param lines the source lines that changed most, if both sides have lines
      */
     public record Earlier(
-            Figures figures, List<Fingerprint.Difference> conditions, Optional<Changes> changes, Counts jdk) {}
+            Figures figures,
+            List<Fingerprint.Difference> conditions,
+            Optional<Changes> changes,
+            Counts jdk,
+            List<LineCost> lines) {}
 
     /** Compares a measured scenario with its entry in the baseline. */
     public static BaselineUpdate of(BaselineFile baseline, Cost cost) {
@@ -51,7 +57,8 @@ public record BaselineUpdate(String scenario, Optional<Earlier> before, Figures 
                         .filter(difference -> !difference.name().startsWith(Fingerprint.PROGRAM))
                         .toList(),
                 sameMessages ? Optional.of(Changes.between(recorded, cost)) : Optional.empty(),
-                sameMessages ? jdk(cost.methods()).minus(jdk(recorded.methods())) : Counts.ZERO);
+                sameMessages ? jdk(cost.methods()).minus(jdk(recorded.methods())) : Counts.ZERO,
+                Gain.lines(recorded, cost));
     }
 
     private static Counts jdk(Map<MethodKey, Counts> methods) {

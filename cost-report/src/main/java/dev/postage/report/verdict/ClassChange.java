@@ -103,6 +103,7 @@ record ClassChange(MetricId metric, Curve flatter, Curve steeper) {
             case INSTRUCTIONS,
                     BYTES,
                     BYTES_DIRECT,
+                    PEAK_BYTES,
                     BYTES_COPIED,
                     BYTES_PROCESSED,
                     SOCKET_BYTES_READ,

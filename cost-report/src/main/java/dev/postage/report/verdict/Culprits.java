@@ -57,7 +57,8 @@ public record Culprits(List<LineCost> lines, boolean compared, boolean incomplet
                 .filter(measure -> (measure.phase() == Phase.COLD) == cold)
                 .map(Measure::id)
                 .filter(metric -> !metric.type().isMeasured())
-                .filter(metric -> !metric.type().isBackground())
+                .filter(metric ->
+                        !metric.type().isBackground() && !metric.type().isPeak())
                 .distinct()
                 .toList();
     }

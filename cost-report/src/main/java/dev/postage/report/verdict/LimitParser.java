@@ -81,7 +81,7 @@ final class LimitParser {
                     "only the cost per message has a complexity class: leave out '"
                             + measure.phase().prefix() + "'");
         }
-        if (!measure.id().type().belongsToMethods()) {
+        if (!measure.id().type().belongsToMethods() && !measure.id().type().isPeak()) {
             throw failure(
                     start,
                     measure.id().label() + " is not measured at each size, so limit it with a number instead of '"

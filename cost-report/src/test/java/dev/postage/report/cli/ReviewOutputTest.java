@@ -186,6 +186,7 @@ final class ReviewOutputTest {
                         Optional.empty(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         false)),
                 Optional.empty());
     }

@@ -71,7 +71,8 @@ final class StoredFilesTest {
     @CsvSource({
         "1, stored/2a86b3a/order.tree, Shop.main(String[]);Shop.order(int) 2086000",
         "2, baselines/call-tree-2.tree, shop.Till.main(String[]);shop.Till.add(int) 7000",
-        "3, stored/03a0c88/order.tree, Shop.main(String[]);Shop.order(int) 2086000"
+        "3, stored/03a0c88/order.tree, Shop.main(String[]);Shop.order(int) 2086000",
+        "4, baselines/call-tree-4.tree, shop.Till.main(String[]);shop.Till.add(int) 4000"
     })
     void callTree(int version, String name, String path) {
         Path tree = RESOURCES.resolve(name);
@@ -117,6 +118,15 @@ final class StoredFilesTest {
         String table = run(0, "read", file(place, name).toString(), "--no-baseline");
 
         assertThat(table.replaceAll(" +", " ")).contains(row);
+    }
+
+    @Test
+    void aResultOfJmhIsRecognised() throws IOException {
+        Files.writeString(folder.resolve("jmh.json"), "[{\"jmhVersion\": \"1.37\", \"benchmark\": \"shop.Till.add\"}]");
+        TestConsole console = new TestConsole(folder, Map.of());
+
+        assertThat(console.execute("report", "jmh.json")).isEqualTo(2);
+        assertThat(console.err()).contains("this is a result of JMH", "postage report -- -jar benchmarks.jar");
     }
 
     @Test

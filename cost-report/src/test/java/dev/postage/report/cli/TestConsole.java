@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.console.ClosedPipe;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.Progress;
 import dev.postage.report.console.SummaryLine;
@@ -23,7 +24,7 @@ public final class TestConsole {
 
     public TestConsole(Path directory, Map<String, String> environment, boolean terminal) {
         console = new Console(
-                new Console.Streams(stream(out), stream(err), terminal, terminal),
+                new Console.Streams(stream(out), stream(err), terminal, terminal, new ClosedPipe()),
                 environment,
                 directory,
                 new SummaryLine(),

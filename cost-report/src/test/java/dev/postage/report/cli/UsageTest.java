@@ -2,6 +2,7 @@ package dev.postage.report.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.console.ClosedPipe;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.Progress;
 import dev.postage.report.console.SummaryLine;
@@ -13,6 +14,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 final class UsageTest {
@@ -83,7 +87,7 @@ final class UsageTest {
             "count --predict 100 -- app.Main {n}",
             "count --limit other:blocks<=1 -- app.Main {n}",
             "init",
-            "init -- -jar app.jar {n}",
+            "check --watch --save-baseline main",
             "init -- --module app/app.Main {n}",
             "flame",
             "flame raw -o x.png",
@@ -253,7 +257,8 @@ final class UsageTest {
             TestConsole console = console();
             assertThat(console.execute(command, "--help")).isZero();
             for (MetricType metric : MetricType.values()) {
-                boolean inSuites = !metric.isTime() && !metric.isMeasured() && !metric.isBackground();
+                boolean inSuites =
+                        !metric.isTime() && !metric.isMeasured() && !metric.isBackground() && !metric.isPeak();
                 if (inSuites || !command.equals("read")) {
                     assertThat(console.out()).as(command).contains(" " + metric.syntax());
                 }
@@ -276,7 +281,8 @@ final class UsageTest {
                         new PrintStream(full, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8),
                         false,
-                        false),
+                        false,
+                        new ClosedPipe()),
                 Map.of(),
                 folder,
                 new SummaryLine(),
@@ -284,8 +290,28 @@ final class UsageTest {
         assertThat(Postage.execute(console, new Cleanup(), "--help")).isEqualTo(ExitCode.FAILED.code());
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .isEqualTo(
-                        "postage: could not write the whole result to standard output: the pipe was closed or the disk"
-                                + " is full\n");
+                        "postage: could not write the whole result to standard output. Check that the disk is not full\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--help", "amqp inspect --hex-lines"})
+    void endsQuietlyIfTheReaderHasLeft(String command) throws IOException {
+        Path messages = Files.writeString(folder.resolve("messages.hex"), "005375a00568656c6c6f\n".repeat(1_000));
+        Pipe pipe = Pipe.open();
+        pipe.source().close();
+        ClosedPipe closed = new ClosedPipe();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        try (PrintStream out =
+                new PrintStream(closed.watching(Channels.newOutputStream(pipe.sink())), true, StandardCharsets.UTF_8)) {
+            Console.Streams streams =
+                    new Console.Streams(out, new PrintStream(err, true, StandardCharsets.UTF_8), false, false, closed);
+            Console console = new Console(streams, Map.of(), folder, new SummaryLine(), new Progress());
+            String[] words = (command.startsWith("amqp") ? command + " " + messages : command).split(" ");
+
+            assertThat(Postage.execute(console, new Cleanup(), words)).isZero();
+        }
+        assertThat(closed.wasSeen()).isTrue();
+        assertThat(err.toByteArray()).isEmpty();
     }
 
     @Test

@@ -116,7 +116,7 @@ class ProgressTest {
         show(false, 120);
         PrintStream ignored = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         ConsoleProgress listener = new ConsoleProgress(new Console(
-                new Console.Streams(ignored, ignored, false, false),
+                new Console.Streams(ignored, ignored, false, false, new ClosedPipe()),
                 Map.of(),
                 Path.of(""),
                 new SummaryLine(),

@@ -78,6 +78,11 @@ final class CommandLineProcess {
         return run;
     }
 
+    /** Its standard output so far. */
+    String out() throws IOException {
+        return Printed.unwrapped(Files.readString(folder.resolve("out")));
+    }
+
     /** Its standard error so far. */
     String err() throws IOException {
         return Printed.unwrapped(Files.readString(folder.resolve("err")));

@@ -170,7 +170,8 @@ final class FlameIT {
 
         String tree = Files.readString(folder.resolve("paths.tree"));
         String older = tree.replaceAll("(?m)^\\d+ 0 \\d+ \\d+ new.*\\n", "")
-                .replace("call-tree-version 3\ncolumns instructions blocks bytes", "call-tree-version 1")
+                .replace("call-tree-version 4\ncolumns instructions blocks bytes", "call-tree-version 1")
+                .replaceFirst("packages .*\n", "")
                 .replaceAll("(?m)^(metrics|prices) .*\n| [a-z.]+=\\d+", "")
                 .replaceAll("end \\d+\n", "");
         assertThat(older).isNotEqualTo(tree);

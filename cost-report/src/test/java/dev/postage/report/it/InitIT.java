@@ -51,7 +51,10 @@ final class InitIT {
         assertThat(CommandLineRun.of(folder, "bench-code", "--no-lines").ends(3).out())
                 .contains("objects<=1 ");
 
-        assertThat(CommandLineRun.of(folder, words).ends(2).err()).contains("--force");
-        assertThat(file).content().contains("\"10\", \"2\"");
+        Files.writeString(file, text + "# the end\n");
+        words[words.length - 3] = "20";
+        assertThat(CommandLineRun.of(folder, words).ends(0).err()).contains("Added 'effort-2' to postage.yaml");
+        assertThat(file).content().startsWith(text + "  - name: effort-2\n").endsWith("# the end\n");
+        assertThat(CommandLineRun.of(folder, "check").ends(0).out()).contains("2 scenarios: 2 pass");
     }
 }

@@ -4,10 +4,8 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.CostBreakdown;
 import dev.postage.report.cost.CostDiagnosis;
 import dev.postage.report.cost.Figures;
-import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
-import dev.postage.report.cost.SizeCosts;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.cost.Stability;
 import dev.postage.report.runs.Counts;
@@ -74,6 +72,6 @@ public final class BuiltIns {
                 new Stability(
                         plain.exactness(), plain.stability().linearity(), List.of(figures), spread, Optional.empty()),
                 plain.runs(),
-                new CostDiagnosis(List.of(), LineCosts.NONE, SizeCosts.NONE));
+                CostDiagnosis.NONE);
     }
 }

@@ -6,11 +6,9 @@ import dev.postage.report.cost.CostBreakdown;
 import dev.postage.report.cost.CostDiagnosis;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Figures;
-import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
-import dev.postage.report.cost.SizeCosts;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.cost.Stability;
 import dev.postage.report.runs.Counts;
@@ -131,7 +129,7 @@ public final class Estimated {
                         new Spread(steady, steady.plus(TIME.counts(rangeNs * MESSAGES)), rangeNs == 0 ? 1 : 2),
                         Optional.empty()),
                 plain.runs(),
-                new CostDiagnosis(List.of(), LineCosts.NONE, SizeCosts.NONE));
+                CostDiagnosis.NONE);
     }
 
     /** This cost, judged by the default limits of an earlier one and by these. */

@@ -120,6 +120,7 @@ class MatchingWindowTest {
                 new CostDiagnosis(
                         cost.diagnosis().uncountedCalls(),
                         cost.lines(),
-                        cost.diagnosis().sizes()));
+                        cost.diagnosis().sizes(),
+                        Optional.empty()));
     }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Converts call tree files of versions 1 and 2 into version 3. Neither names its columns, and version 1 need not end
- * with the number of its paths.
+ * Converts call tree files of versions 1 to 3 into version 4, which only adds an optional line. Versions 1 and 2 don't
+ * name their columns, and version 1 need not end with the number of its paths.
  */
 public final class LegacyCallTrees {
     /** The version, scenario, messages, unit and JDK. */
@@ -26,7 +26,7 @@ public final class LegacyCallTrees {
     public record Upgraded(List<Line> lines, boolean ended) {}
 
     /**
-     * The same content in version 3. The text of any other version is only split into lines.
+     * The same content in version 4. The text of any other version is only split into lines.
      *
      * @throws dev.postage.report.baseline.syntax.SyntaxException if a file of version 1 stops inside a path
      */
@@ -34,6 +34,9 @@ public final class LegacyCallTrees {
         List<Line> lines = new ArrayList<>(Line.split(text));
         lines.removeIf(Line::isComment);
         String version = lines.isEmpty() ? "" : lines.get(0).text();
+        if (version.matches("call-tree-version [123]")) {
+            lines.set(0, lines.get(0).with("call-tree-version 4"));
+        }
         if (!version.matches("call-tree-version [12]")) {
             return new Upgraded(lines, true);
         }
@@ -48,7 +51,7 @@ public final class LegacyCallTrees {
             }
             lines.add(last.with("end " + paths));
         }
-        lines.set(0, lines.get(0).with("call-tree-version 3"));
+
         lines.add(1, lines.get(0).with(LegacyBaselines.COLUMNS));
         return new Upgraded(lines, ended);
     }

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 /**
  * The text of a program's first {@code postage.yaml}, laid out and commented as a person would write it.
  *
- * @param plan how the program was measured
+ * @param plan how the program was measured, under its name in the file
  * @param messages N
  * @param clock the clock that the user chose, if any
  * @param costs the results, from which the limits are derived; a service's endpoints come before its total
@@ -41,9 +41,7 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
                         + " broken.",
                 "schema: 2"));
         JavaArguments words = new JavaArguments(plan.program().words());
-        if (words.jar().isEmpty() && script().isEmpty()) {
-            lines.addAll(classPath(words));
-        }
+        lines.addAll(classPath(words));
         if (!isJmh()) {
             lines.add("messages: " + messages
                     + (plan.isService()
@@ -55,8 +53,23 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
         }
         lines.add("");
         lines.add("scenarios:");
-        lines.addAll(isJmh() ? benchmarks(words) : scenario(words));
+        entry(words).forEach(line -> lines.add("  " + line));
         return String.join("\n", lines) + "\n";
+    }
+
+    /** The lines of its entry in an existing file, with its own class path. The first begins with the dash. */
+    public List<String> addedEntry() {
+        JavaArguments words = new JavaArguments(plan.program().words());
+        List<String> lines = new ArrayList<>(entry(words));
+        lines.addAll(1, classPath(words).stream().map(line -> "  " + line).toList());
+        return lines;
+    }
+
+    private List<String> entry(JavaArguments words) {
+        List<String> keys = isJmh() ? benchmarks(words) : scenario(words);
+        return IntStream.range(0, keys.size())
+                .mapToObj(index -> (index == 0 ? "- " : "  ") + keys.get(index))
+                .toList();
     }
 
     private boolean isJmh() {
@@ -69,21 +82,19 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
         keys.add("cases:  # limits per operation, measured with Java "
                 + costs.get(0).runs().fingerprint().javaVersion());
         costs.forEach(cost -> keys.addAll(limitsOf(cost.scenario().name(), cost)));
-        return IntStream.range(0, keys.size())
-                .mapToObj(index -> (index == 0 ? "  - " : "    ") + keys.get(index))
-                .toList();
+        return keys;
     }
 
     private List<String> scenario(JavaArguments words) {
-        List<String> lines = new ArrayList<>(List.of("  - name: " + YamlScalars.text(scenarioName(plan))));
-        program(words).forEach(line -> lines.add("    " + line));
-        counted().forEach(line -> lines.add("    " + line));
+        List<String> lines = new ArrayList<>(List.of("name: " + YamlScalars.text(plan.name())));
+        lines.addAll(program(words));
+        lines.addAll(counted());
         Cost cost = costs.get(costs.size() - 1);
-        lines.add("    limits:  # " + (plan.isService() ? "for the whole service" : "per message")
+        lines.add("limits:  # " + (plan.isService() ? "for the whole service" : "per message")
                 + ", measured with Java "
                 + cost.runs().fingerprint().entries().getOrDefault("java.runtime.version", "of another version"));
-        limits(cost).forEach(limit -> lines.add("      - " + limit));
-        endpoints().forEach(line -> lines.add("    " + line));
+        limits(cost).forEach(limit -> lines.add("  - " + limit));
+        lines.addAll(endpoints());
         return lines;
     }
 
@@ -139,6 +150,9 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
 
     /** Omits missing entries, which the JVM ignores but a configuration rejects. */
     private List<String> classPath(JavaArguments words) {
+        if (words.jar().isPresent() || script().isPresent()) {
+            return List.of();
+        }
         Path directory = plan.program().directory();
         List<String> entries = words.classPath().stream()
                 .filter(entry -> entry.endsWith("*") || Files.exists(directory.resolve(entry)))

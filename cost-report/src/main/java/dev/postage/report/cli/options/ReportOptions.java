@@ -12,6 +12,7 @@ import dev.postage.report.console.Console;
 import dev.postage.report.console.ResultWriter;
 import dev.postage.report.console.ResultWriter.Format;
 import dev.postage.report.console.Session;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -50,8 +51,8 @@ public final class ReportOptions {
             names = "--metric",
             paramLabel = "METRIC",
             converter = MetricIdConverter.class,
-            description = "Also count calls(package.Class#method), without setting a limit; can be repeated. All other"
-                    + " metrics are always counted.")
+            description =
+                    "Also measure peak.bytes or calls(package.Class#method), without setting a limit; can be repeated. Any other metric is always counted, and ranks the source lines.")
     private List<MetricId> metrics = new ArrayList<>();
 
     @Mixin
@@ -179,7 +180,7 @@ public final class ReportOptions {
             compared = Optional.of(BaselineFile.missing(Baselines.USUAL_NAME));
         }
         CheckWriter writer = new CheckWriter(
-                writer(session.console()).showingLines(lines.orElse(false)),
+                writer(session.console()).showingLines(lines.orElse(false)).rankingBy(rankingMetric()),
                 baselines,
                 saved,
                 compared.isEmpty() && saved.isPresent() && replaces(baselines, saved.get()),
@@ -187,6 +188,14 @@ public final class ReportOptions {
         Gate.Runs runs = new Gate.Runs(
                 MetricId.requested(metrics), measurements(), prove, timed.isSet(), lineRun(saved.isPresent()));
         return new Gate(session, compared, parsed, ratchet, runs, writer);
+    }
+
+    private MetricId rankingMetric() {
+        return metrics.stream()
+                .filter(metric ->
+                        metric.type().belongsToMethods() && !metric.type().onRequest())
+                .findFirst()
+                .orElse(Metric.INSTRUCTIONS);
     }
 
     /** Writes to the terminal and to the files that were named. */

@@ -59,6 +59,23 @@ public final class SourceMatcher {
         });
     }
 
+    /** The name of a class's source file, if that has been edited since the class was compiled. */
+    public Optional<String> newerSource(String className) {
+        Optional<byte[]> compiled = classes.find(className);
+        Optional<String> name = compiled.flatMap(ClassFile::of).map(type -> type.parse().sourceFile);
+        Optional<Path> file = name.flatMap(found -> sources.file(className, found, classes.releaseOf(className)));
+        try {
+            boolean newer = file.isPresent()
+                    && Files.getLastModifiedTime(file.get())
+                            .toInstant()
+                            .isAfter(compiledAt(className, compiled.orElseThrow()));
+            return newer ? name : Optional.empty();
+        } catch (IOException e) {
+            // a build is replacing the file
+            return Optional.empty();
+        }
+    }
+
     private SourceVersion match(String className, String fileName) throws IOException {
         Optional<Path> file = sources.file(className, fileName, classes.releaseOf(className));
         Optional<SourceText> text = file.flatMap(sources::read);

@@ -219,7 +219,10 @@ public final class RepeatedWork {
                     case REPEAT -> " again, with the same input and result as " + first + ", " + often;
                 };
         return new Waste(
-                RULE, placeOf(call.call()).orElseThrow().with(problem, new Counts(saving, 0, 0)), remedy(call, code));
+                RULE,
+                placeOf(call.call()).orElseThrow().with(problem, new Counts(saving, 0, 0)),
+                remedy(call, code),
+                isConstant(call) && call.kind() != RepeatedCall.Kind.FILE);
     }
 
     /** A run only shows that values were equal, so the remedy has a condition unless the code shows why they were. */

@@ -12,8 +12,14 @@ import java.util.stream.Stream;
  * @param line the line to change. Its description says what is wasteful, and its counts are those of the wasteful work
  *     in all messages. For a loop, it also names the line that makes the calls
  * @param remedy what to do, as a sentence
+ * @param needsEqualMessages whether it may only hold because the measured messages are all the same
  */
-public record Waste(String rule, LineCost line, String remedy) {
+public record Waste(String rule, LineCost line, String remedy, boolean needsEqualMessages) {
+
+    /** Waste that other messages would have too. */
+    public Waste(String rule, LineCost line, String remedy) {
+        this(rule, line, remedy, false);
+    }
 
     /** The line that pays for the work. */
     public LineCost payer() {
@@ -22,12 +28,12 @@ public record Waste(String rule, LineCost line, String remedy) {
 
     /** The same finding with another cost. */
     public Waste with(Counts cost) {
-        return new Waste(rule, line.with(line.description(), cost, line.mostlyAt()), remedy);
+        return new Waste(rule, line.with(line.description(), cost, line.mostlyAt()), remedy, needsEqualMessages);
     }
 
     /** The same finding with a further sentence after its remedy. */
     public Waste noting(String sentence) {
-        return new Waste(rule, line, remedy + " " + sentence);
+        return new Waste(rule, line, remedy + " " + sentence, needsEqualMessages);
     }
 
     /** Whether its counts are what the remedy saves. Batching saves round trips, but not the work for each item. */

@@ -89,6 +89,9 @@ public record FlameGraph(
     }
 
     String subtitle() {
+        if (caption.isOfTotals()) {
+            return "collapsed stacks";
+        }
         return caption.unit() + " of " + PlainText.counted(messages, "message") + ", " + caption.jdk();
     }
 }

@@ -35,10 +35,14 @@ final class FrameFormatter {
         Amount now = amount(total);
         if (graph.comparison().isPresent()) {
             Amount before = amount(totalBefore);
-            return "per message: " + MetricWords.value(metric, before) + " before, " + MetricWords.value(metric, now)
-                    + " after, " + MetricWords.signed(metric, now.minus(before));
+            return (graph.caption().isOfTotals() ? "" : "per message: ") + MetricWords.value(metric, before)
+                    + " before, " + MetricWords.value(metric, now) + " after, "
+                    + MetricWords.signed(metric, now.minus(before));
         }
         String share = all == 0 ? "" : ", " + Numbers.share(now, amount(all));
+        if (graph.caption().isOfTotals()) {
+            return Numbers.whole(total) + share;
+        }
         if (metric.type().isTime()) {
             return MetricWords.named(metric, Durations.of(now)) + " per message" + share;
         }

@@ -5,6 +5,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.document.text.MethodNames;
 import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.document.text.Numbers;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -28,12 +30,23 @@ public record LargestGrowth(MetricId metric, Owners owners) {
      * @param messages how many messages each tree covers, at least 1
      */
     public Optional<String> between(CallTree before, CallTree after, long messages) {
+        return describe(
+                before,
+                after,
+                growth -> MetricWords.named(metric, MetricWords.signed(metric, new Amount(growth, messages)))
+                        + " per message");
+    }
+
+    /** The same for numbers without a unit. */
+    public Optional<String> inTotals(CallTree before, CallTree after) {
+        return describe(before, after, growth -> "+" + Numbers.whole(growth));
+    }
+
+    private Optional<String> describe(CallTree before, CallTree after, LongFunction<String> amount) {
         return byPlace(after.withoutTypes().minus(before.withoutTypes())).entrySet().stream()
                 .filter(place -> !place.getKey().isEmpty() && place.getValue() > 0)
                 .max(Map.Entry.comparingByValue())
-                .map(place -> "Grew most, by "
-                        + MetricWords.named(metric, MetricWords.signed(metric, new Amount(place.getValue(), messages)))
-                        + " per message: "
+                .map(place -> "Grew most, by " + amount.apply(place.getValue()) + ": "
                         + place.getKey().stream().map(MethodNames::of).collect(Collectors.joining(" calls ")));
     }
 

@@ -1,5 +1,6 @@
 package dev.postage.report.document.format;
 
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Page;
 import dev.postage.report.document.layout.Prominence;
@@ -34,6 +35,7 @@ public final class TerminalReport {
     public static final String HINT = "For details, add --verbose or set " + Verbosity.VARIABLE + "=true.";
 
     private static final int FEWEST_SOURCE_LINES = 3;
+    private static final int BRIEF_SOURCE_LINES = 5;
 
     private TerminalReport() {}
 
@@ -47,11 +49,12 @@ public final class TerminalReport {
      *
      * @param hint such as {@link #HINT}
      */
-    public static String withLines(Result report, boolean coloured, boolean verbose, String hint) {
+    public static String withLines(Result report, MetricId rankedBy, boolean coloured, boolean verbose, String hint) {
         if (verbose) {
-            return render(report, coloured, new Verbosity(true, false, Integer.MAX_VALUE));
+            return render(report, coloured, new Verbosity(true, false, Integer.MAX_VALUE, rankedBy));
         }
-        IntFunction<String> text = lines -> render(report, coloured, new Verbosity(false, false, lines), hint);
+        IntFunction<String> text =
+                lines -> render(report, coloured, new Verbosity(false, false, lines, rankedBy), hint);
         for (int lines = Verbosity.USUAL_LINES; lines >= FEWEST_SOURCE_LINES; lines--) {
             String shown = text.apply(lines);
             if (shown.lines().count() <= Screen.USUAL_LINES) {
@@ -104,7 +107,7 @@ public final class TerminalReport {
         }
         if (verbosity.lines() > 0) {
             // the user asked for the lines, so a failure must not crowd them out
-            decisions.add(0, new ExpensiveLines(report).forTerminal(verbosity.lines()));
+            decisions.add(0, new ExpensiveLines(report, verbosity.rankedBy()).forTerminal(verbosity.lines()));
         }
         Content opening = opening(page);
         Function<Screen, TerminalWriter> start = screen -> new TerminalWriter(coloured, screen).write(opening);
@@ -182,16 +185,30 @@ public final class TerminalReport {
         return new Content().gap().items(Tone.FAINT, hint).items(page.verdict().tone(), List.of(summary));
     }
 
+    /** Only the verdict, the caveats and the most expensive lines, for a report that is printed after every edit. */
+    public static String brief(Result report, MetricId rankedBy, boolean coloured) {
+        Page page = ReportSections.forTerminal(report, Verbosity.BRIEF);
+        List<Section> sections = new ArrayList<>(page.sections());
+        sections.removeIf(section -> section.prominence() != Prominence.FINDING);
+        sections.add(new ExpensiveLines(report, rankedBy).forTerminal(BRIEF_SOURCE_LINES));
+        return new TerminalWriter(coloured, Screen.LARGEST)
+                .write(opening(page))
+                .write(sections)
+                .text();
+    }
+
+    /** One section by itself. */
+    public static String section(Section section, boolean coloured) {
+        return new TerminalWriter(coloured).write(List.of(section)).text();
+    }
+
     /** One row for each release of a library; the releases are the scenarios of the document. */
     public static String history(String library, Result releases, boolean coloured) {
-        return new TerminalWriter(coloured)
-                .write(List.of(HistorySection.of(library, releases)))
-                .text();
+        return section(HistorySection.of(library, releases), coloured);
     }
 
     /** The numbers of a baseline before and after it is saved again, set off by blank lines. */
     public static String renewal(String baseline, List<BaselineUpdate> scenarios, boolean coloured) {
-        Section section = RenewalSection.of(baseline, scenarios);
-        return "\n" + new TerminalWriter(coloured).write(List.of(section)).text() + "\n";
+        return "\n" + section(RenewalSection.of(baseline, scenarios), coloured) + "\n";
     }
 }

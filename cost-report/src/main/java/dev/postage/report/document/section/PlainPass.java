@@ -2,6 +2,7 @@ package dev.postage.report.document.section;
 
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.comparison.GainSections;
 import dev.postage.report.document.text.ChangedMethodWords;
 import dev.postage.report.document.text.GapWords;
 import dev.postage.report.document.text.PlainText;
@@ -56,6 +57,9 @@ record PlainPass(Result report, PatchCoverage coverage) {
             } else if (!fallen && cost.hasGrown()) {
                 grown.add(method);
             }
+        }
+        if (clauses.isEmpty()) {
+            GainSections.clause(report).ifPresent(clauses::add);
         }
         if (!grown.isEmpty()) {
             clauses.add(growth(grown).then(", but within the limits"));

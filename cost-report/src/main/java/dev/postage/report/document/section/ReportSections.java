@@ -10,9 +10,11 @@ import dev.postage.report.document.section.comparison.ChangeSections;
 import dev.postage.report.document.section.comparison.ChangedMethodSections;
 import dev.postage.report.document.section.comparison.ComparisonSection;
 import dev.postage.report.document.section.comparison.FindingView;
+import dev.postage.report.document.section.comparison.GainSections;
 import dev.postage.report.document.section.comparison.UpgradeSections;
 import dev.postage.report.document.section.diagnosis.FailureSection;
 import dev.postage.report.document.section.diagnosis.GrowthSections;
+import dev.postage.report.document.section.diagnosis.PeakSection;
 import dev.postage.report.document.section.diagnosis.PeerSections;
 import dev.postage.report.document.section.diagnosis.StatementChanges;
 import dev.postage.report.document.section.diagnosis.ThreadGrowth;
@@ -156,9 +158,11 @@ public final class ReportSections {
                 ThreadGrowth.withinLimits(report),
                 SizeSections.formulas(report, leadIf(tableLeads)),
                 ComparisonSection.of(report, leadIf(comparisonLeads)),
+                GainSections.lines(report, leadIf(failures(report) == 0)),
                 CostSection.of(report, leadIf(tableLeads && !comparisonLeads), verbosity.isCrowded()),
                 OtherMetrics.repeatedStatements(report, verbosity.isCrowded())
                         .toUntitledSection("Repeated SQL statements", Prominence.FINDING),
+                PeakSection.of(report),
                 TimingSection.of(report),
                 FailureSection.details(report)));
         sections.addAll(ChangeSections.sinceBaseline(report));

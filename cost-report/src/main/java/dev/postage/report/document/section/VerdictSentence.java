@@ -4,6 +4,7 @@ import dev.postage.report.code.changes.CodeChange;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.comparison.FindingView;
+import dev.postage.report.document.section.comparison.GainSections;
 import dev.postage.report.document.section.suite.SuiteFailures;
 import dev.postage.report.document.section.suite.SuiteSummary;
 import dev.postage.report.document.text.Breaches;
@@ -53,7 +54,8 @@ record VerdictSentence(Result report, PatchCoverage coverage) {
         if (change.isPresent()) {
             return Text.of("Less work is counted, but " + change.get()).in(Tone.WARNING);
         }
-        return Text.of("Improved: messages cost less than before")
+        return Text.of("Improved: ")
+                .then(GainSections.clause(report).orElse(Text.of("messages cost less than before")))
                 .in(unchecked().isPresent() ? Tone.WARNING : Tone.IMPROVED);
     }
 

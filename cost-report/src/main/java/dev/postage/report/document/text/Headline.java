@@ -107,6 +107,7 @@ public final class Headline {
             case OBJECTS -> "allocates " + counted;
             case BYTES -> "allocates " + value;
             case BYTES_DIRECT -> "allocates " + value + " off the heap";
+            case PEAK_BYTES -> "keeps up to " + value + " alive";
             case RETAINED_OBJECTS -> "retains " + MetricWords.counted(value, "objects");
             case RETAINED_BYTES -> "retains " + value;
             case RETAINED_DIRECT -> "retains " + value + " off the heap";
@@ -139,7 +140,7 @@ public final class Headline {
         return switch (metric.type()) {
             case TIME -> Durations.distinct(value, Numbers.value(other));
             case SOCKET_MICROS, SQL_MICROS -> Durations.of(value.movePointRight(3));
-            case BYTES, BYTES_DIRECT, RETAINED_BYTES, RETAINED_DIRECT ->
+            case BYTES, BYTES_DIRECT, PEAK_BYTES, RETAINED_BYTES, RETAINED_DIRECT ->
                 value.compareTo(MEGABYTE) < 0
                         ? MetricWords.counted(number, "bytes")
                         : Numbers.brief(value.divide(MEGABYTE, 1, RoundingMode.HALF_UP)) + " MB";

@@ -52,6 +52,13 @@ public final class LineFormatter {
         }
     }
 
+    /** What follows the position of a line whose counts are a change, in the standard metrics that it has moved. */
+    public static String change(LineCost line, long messages) {
+        Stream<MetricId> moved = MetricId.standard().stream().filter(metric -> metric.of(line.counts()) != 0);
+        return description(line) + ": "
+                + amounts(moved, metric -> new Amount(metric.of(line.counts()), messages), true);
+    }
+
     /** The metric that these culprits are ranked by. */
     public static MetricId leadingMetric(Measured measured, Culprits culprits) {
         Stream<MetricId> limited = Breaches.ranked(measured).stream()

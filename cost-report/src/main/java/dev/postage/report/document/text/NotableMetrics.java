@@ -56,7 +56,8 @@ public final class NotableMetrics {
     public static String inWords(Measured measured, boolean idles) {
         return MetricFormatter.inWords(
                 measured,
-                metric -> isLimited(measured, metric)
+                // peak memory has a paragraph of its own
+                metric -> (isLimited(measured, metric) && !metric.type().isPeak())
                         || (isLarge(measured, metric)
                                 && !(idles && metric.type().isWaiting())));
     }

@@ -1,5 +1,6 @@
 package dev.postage.report.document.text;
 
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.Result;
@@ -116,10 +117,16 @@ public final class VerdictFormatter {
 
     /** For example {@code socket writes grew, instructions fell}; empty unless metrics moved in both directions. */
     public static Optional<String> mixed(Measured measured) {
-        return measured.metricDetails()
-                .movement()
-                .filter(Movement::isMixed)
-                .map(both -> names(both.higher(), measured) + " grew, " + names(both.lower(), measured) + " fell");
+        return measured.metricDetails().movement().filter(Movement::isMixed).map(both -> mixed(both, measured));
+    }
+
+    /** A gain in work comes first, unless a limit is broken. */
+    private static String mixed(Movement both, Measured measured) {
+        String grew = names(both.higher(), measured) + " grew";
+        String fell = names(both.lower(), measured) + " fell";
+        boolean gain = both.lower().contains(Metric.INSTRUCTIONS)
+                && MetricFormatter.broken(measured).isEmpty();
+        return gain ? fell + ", " + grew : grew + ", " + fell;
     }
 
     /** The metrics with a broken limit come first, so that they are never cut off. */

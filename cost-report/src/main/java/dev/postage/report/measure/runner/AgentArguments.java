@@ -34,7 +34,7 @@ record AgentArguments(AgentOptions agent, ScenarioPlan plan, AgentFiles files, P
         }
         plan.rules().inside().forEach(method -> options.add("inside=" + method));
         plan.rules().excluded().forEach(pattern -> options.add("exclude=" + pattern));
-        plan.rules().metrics().forEach(label -> options.add("metrics=" + label));
+        plan.rules().countedMetrics().forEach(label -> options.add("metrics=" + label));
         if (plan.rules().threads().namesRequests()) {
             options.add("requests=threads");
         }

@@ -18,6 +18,11 @@ record AgentFiles(Path counts, Path contacts, Path instrumented) {
         return new AgentFiles(folder.resolve("counts"), folder.resolve("contacts"), folder.resolve("woven"));
     }
 
+    /** Where the agent writes the peak memory, if it is asked for that. */
+    Path peak() {
+        return counts.resolveSibling("peak");
+    }
+
     /** The files of one of several JVMs that exist at the same time. */
     AgentFiles forJvm(int number, Path classes) {
         return new AgentFiles(

@@ -1,5 +1,6 @@
 package dev.postage.report.measure.runner;
 
+import dev.postage.agent.counts.PeakMemory;
 import dev.postage.report.code.classpath.IndirectOptions;
 import dev.postage.report.code.classpath.JavaArguments;
 import dev.postage.report.launch.BenchmarkCase;
@@ -168,6 +169,26 @@ public final class ScenarioRunner {
     public Run runWithDump(ScenarioPlan plan, long deliveries, Path dumps)
             throws LaunchException, InterruptedException {
         return runWithClasses(plan, deliveries, Start.FRESH, List.of("retained=on", "dumps=" + dumps));
+    }
+
+    /**
+     * Runs a scenario once, to measure the peak memory of one message.
+     *
+     * @param classes those whose lines are named, as in {@link #runByLine}
+     * @throws LaunchException as {@link #run(ScenarioPlan, long, Start, boolean)}
+     */
+    public PeakMemory runForPeak(ScenarioPlan plan, long deliveries, PeakMemory.Message message, List<String> classes)
+            throws LaunchException, InterruptedException {
+        List<String> options = new ArrayList<>(
+                List.of("peak=" + message.number() + ":" + Math.max(1, message.bytes()) + ":" + files.peak()));
+        classes.forEach(name -> options.add("own=" + name));
+        AgentFiles.delete(files.peak());
+        runWithClasses(plan, deliveries, Start.FRESH, options);
+        try {
+            return PeakMemory.read(files.peak());
+        } catch (IOException e) {
+            throw new LaunchException("cannot read the peak memory of " + plan.name() + ": " + e.getMessage());
+        }
     }
 
     private static List<String> options(boolean liveMemory) {

@@ -173,7 +173,7 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
     private String agentFlag(ScenarioPlan plan, List<String> further) {
         List<String> options = new ArrayList<>(List.of("out=" + files().counts(), "woven=" + files().instrumented()));
         plan.rules().excluded().forEach(pattern -> options.add("exclude=" + pattern));
-        plan.rules().metrics().forEach(label -> options.add("metrics=" + label));
+        plan.rules().countedMetrics().forEach(label -> options.add("metrics=" + label));
         options.addAll(further);
         return JavaArguments.agentFlag(shared.jvm().agent().jar(), options);
     }

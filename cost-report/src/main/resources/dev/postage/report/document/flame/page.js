@@ -95,7 +95,7 @@ function spoken(i) {
   const [now, before] = [tree.total[i], tree.totalBefore[i]];
   const numbers = tree.compared
     ? `${tables.perMessage(before)} before, ${tables.perMessage(now)} after, ${tree.change(i) === 'same' ? 'unchanged' : tree.change(i)}`
-    : `${tables.perMessage(now)} ${data.nanoseconds ? 'of ' : ''}${data.unit} per message, ${percent(now, tree.total[0])}`;
+    : `${tables.perMessage(now)} ${data.nanoseconds ? 'of ' : ''}${data.unit} ${tables.each}, ${percent(now, tree.total[0])}`;
   const owner = tree.owner(i) ? `, ${tree.owner(i).name}` : '';
   const folded = tree.hidden[i] > 0 ? `, ${whole(tree.hidden[i])} folded` : '';
   return `${tree.name(i)}${owner}${folded}: ${numbers}`;
@@ -303,9 +303,9 @@ function figures() {
   const figure = (name, text) => element('div', {}, element('dt', {textContent: name}), element('dd', {textContent: text}));
   const [now, before] = [tree.total[0], tree.totalBefore[0]];
   return tree.compared
-    ? [figure(`${data.before}, per message`, tables.perMessage(before)), figure(`${data.after}, per message`, tables.perMessage(now)),
+    ? [figure(`${data.before}, ${tables.each}`, tables.perMessage(before)), figure(`${data.after}, ${tables.each}`, tables.perMessage(now)),
       figure('change', signed(tables.perMessage(now - before)) + (before === 0 ? '' : `, ${tables.change(now, before)}`))]
-    : [figure(`${data.unit} per message`, tables.perMessage(now)), figure('in total', tables.inAll(now))];
+    : [figure(`${data.unit} ${tables.each}`, tables.perMessage(now)), ...data.jdk ? [figure('in total', tables.inAll(now))] : []];
 }
 
 /** Lists the user's methods, and then all others. */

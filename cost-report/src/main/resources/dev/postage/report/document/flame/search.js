@@ -32,7 +32,7 @@ function highlight() {
 function foundText({frames, total, totalBefore}) {
   const count = `${whole(frames)} ${frames === 1 ? 'frame' : 'frames'}`;
   return frames === 0 ? 'No match' : tree.compared
-    ? `${tables.perMessage(totalBefore)} → ${tables.perMessage(total)} per message in ${count}`
+    ? `${tables.perMessage(totalBefore)} → ${tables.perMessage(total)} ${tables.each} in ${count}`
     : `${percent(total, tree.total[0])} in ${count}`;
 }
 

@@ -10,6 +10,12 @@ class Tables {
   constructor(tree) {
     this.tree = tree;
     this.messages = tree.data.messages;
+    // another tool's profile names no JDK, and has only totals
+    this.each = tree.data.jdk ? 'per message' : 'in total';
+  }
+
+  title() {
+    return this.tree.data.jdk ? 'Per message' : 'Count';
   }
 
   perMessage(number) {
@@ -41,7 +47,7 @@ class Tables {
   }
 
   head(...first) {
-    const columns = this.tree.compared ? ['Before', 'After', 'Change', ''] : ['Per message', 'Total', 'Share'];
+    const columns = this.tree.compared ? ['Before', 'After', 'Change', ''] : [this.title(), 'Total', 'Share'];
     const row = element('tr', {}, ...[...first, ...columns].map(text =>
       element(text ? 'th' : 'td', {scope: 'col', textContent: text})));
     return element('thead', {}, row);
@@ -57,7 +63,7 @@ class Tables {
     const [now, before] = [tree.total[i], tree.totalBefore[i]];
     const exact = element('tr', {}, ...['Total', this.inAll(before), this.inAll(now), signed(this.inAll(now - before)), ''].map((text, column) =>
       element(column === 0 ? 'th' : 'td', {scope: 'row', textContent: text})));
-    return [this.head(tree.compared ? 'Per message' : ''), element('tbody', {},
+    return [this.head(tree.compared ? this.title() : ''), element('tbody', {},
       this.row('Including callees', now, before),
       this.row(tree.hidden[i] > 0 ? 'Self and folded' : 'Self', tree.self[i], tree.selfBefore[i]),
       ...(tree.compared ? [exact] : []))];
@@ -99,6 +105,6 @@ class Tables {
       };
       body.append(last);
     }
-    return [this.head(this.tree.compared ? name + ', per message' : name), body];
+    return [this.head(this.tree.compared ? `${name}, ${this.each}` : name), body];
   }
 }

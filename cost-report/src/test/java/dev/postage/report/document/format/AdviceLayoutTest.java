@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.postage.report.cost.LineCosts;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.text.LineBreaks;
@@ -21,6 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.ObjectMapper;
 
 /** The expensive lines and their advice fit a terminal, and survive being saved. */
@@ -30,6 +33,26 @@ final class AdviceLayoutTest {
     @Test
     void shortAdviceTakesOneLine() throws Exception {
         assertThat(render("runs SQL")).contains("Runs SQL. " + REMEDY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, Tariff.java:42, Tariff.java:41", "true, Tariff.java:41, Tariff.java:42"})
+    void adviceLeadsUnlessItNeedsEqualMessages(boolean needsEqualMessages, String first, String second)
+            throws Exception {
+        Judged judged = tariff().line(42, "java.lang.String#format", 5_000, 9).alone("objects<=1000");
+        LineCost cheaper = report(judged)
+                .measured()
+                .get(0)
+                .sourceLines()
+                .orElseThrow()
+                .costliest()
+                .get(1);
+        LineCost saving = cheaper.with("repeats a call", cheaper.counts().map(value -> 3 * value));
+        Waste waste = new Waste("repeated-work", saving, REMEDY, needsEqualMessages);
+        Result report = report(judged.withLines(judged.cost().lines().withWaste(List.of(waste))));
+
+        assertThat(TerminalReport.withLines(report, Metric.INSTRUCTIONS, false, false, TerminalReport.HINT))
+                .containsSubsequence(first, second);
     }
 
     @Test
@@ -51,7 +74,8 @@ final class AdviceLayoutTest {
         }
 
         String table = TerminalReport.preview(Result.of(new Report(withoutLines, false)), false);
-        String text = TerminalReport.withLines(Result.of(new Report(rows, false)), false, false, TerminalReport.HINT);
+        String text = TerminalReport.withLines(
+                Result.of(new Report(rows, false)), Metric.INSTRUCTIONS, false, false, TerminalReport.HINT);
 
         assertThat(table).contains("row11");
         assertThat(text).startsWith(table).contains(REMEDY, "more lines; add --verbose");
@@ -61,7 +85,11 @@ final class AdviceLayoutTest {
     @Test
     void aFailureKeepsTheLinesThatWereAskedFor() throws Exception {
         assertThat(TerminalReport.withLines(
-                        report(advised(tariff().alone("objects<=1"), "runs SQL")), false, false, TerminalReport.HINT))
+                        report(advised(tariff().alone("objects<=1"), "runs SQL")),
+                        Metric.INSTRUCTIONS,
+                        false,
+                        false,
+                        TerminalReport.HINT))
                 .containsSubsequence("objects<=1", REMEDY, "exit code 3");
     }
 
@@ -100,7 +128,11 @@ final class AdviceLayoutTest {
 
     private static String render(String problem) throws Exception {
         return TerminalReport.withLines(
-                report(advised(tariff().alone("objects<=1000"), problem)), false, false, TerminalReport.HINT);
+                report(advised(tariff().alone("objects<=1000"), problem)),
+                Metric.INSTRUCTIONS,
+                false,
+                false,
+                TerminalReport.HINT);
     }
 
     private static Judged advised(Judged judged, String problem) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Every format shows a metric beyond the standard three where it was measured, and nowhere else. */
@@ -51,6 +52,20 @@ final class ExtraMetricsTest {
                         .contains("3.0 " + LOOK_UP + " per message exceeds the limit of 1.0 (baseline: 1.0)")
                         .contains("never: 42,350.0 instructions, 102.0 objects, 4,840.0 bytes, 0 " + LOOK_UP)
                         .contains("unmeasured: 42,346.0 instructions, 102.0 objects, 4,840.0 bytes per message"));
+    }
+
+    @Test
+    void bencherGetsAMethodsCallsAsABenchmarkOfTheirOwn() throws Exception {
+        JsonNode benchmarks = new JsonMapper().readTree(BenchmarkJson.forBencher(report()));
+
+        assertThat(benchmarks.path("unmeasured").at("/0/measures/objects/value").asLong())
+                .isEqualTo(102);
+        assertThat(benchmarks
+                        .path("grown " + LOOK_UP)
+                        .at("/0/measures/calls/value")
+                        .asLong())
+                .isEqualTo(3);
+        assertThat(benchmarks.has("unmeasured " + LOOK_UP)).isFalse();
     }
 
     @Test

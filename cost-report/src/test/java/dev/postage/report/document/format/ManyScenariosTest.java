@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Table;
@@ -85,7 +86,8 @@ final class ManyScenariosTest {
                 SampleReports.doubts(),
                 SampleReports.open(),
                 SampleReports.proofs())) {
-            assertThat(TerminalReport.withLines(Result.of(sample), false, true, TerminalReport.HINT)
+            assertThat(TerminalReport.withLines(
+                                    Result.of(sample), Metric.INSTRUCTIONS, false, true, TerminalReport.HINT)
                             .lines())
                     .allMatch(line -> line.length() <= 120);
         }

@@ -118,6 +118,10 @@ public final class RenewalSection {
         if (!changes.any()) {
             return new Content().paragraph("No method's cost per message has changed beyond its usual variation.");
         }
+        if (!before.lines().isEmpty()) {
+            return new Content()
+                    .labelled("Lines that changed, per message:", GainSections.list(before.lines(), now.messages()));
+        }
         List<MetricId> metrics = now.metricsSharedWith(before.figures());
         String jdk = MetricFormatter.list(
                 MetricFormatter.primary(metrics),

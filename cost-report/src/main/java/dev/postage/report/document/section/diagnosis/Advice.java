@@ -1,6 +1,7 @@
 package dev.postage.report.document.section.diagnosis;
 
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Peak;
 import dev.postage.report.cost.size.Complexity;
 import dev.postage.report.cost.size.Curve;
 import dev.postage.report.document.section.size.SizeDiagnosis;
@@ -82,7 +83,8 @@ public final class Advice {
     private static String flameCommand(Measured measured) {
         Optional<Curve> superlinear = SizeDiagnosis.worseClasses(measured).stream()
                 .map(SizeDiagnosis.WorseClass::curve)
-                .filter(curve -> curve.atLeast().isWorseThan(Complexity.LINEAR))
+                .filter(curve -> curve.atLeast().isWorseThan(Complexity.LINEAR)
+                        && !SizeDetails.metric(curve).type().isPeak())
                 .findFirst();
         if (superlinear.isPresent()) {
             return "To see the call paths that grow faster than linearly, run postage flame --metric '"
@@ -92,13 +94,16 @@ public final class Advice {
         if (broken.stream().anyMatch(id -> id.type().isBackground())) {
             return "To see the call paths, count all threads and run postage flame --by-thread.";
         }
-        if (broken.stream().allMatch(id -> id.type().isRetained())) {
-            return "To see where the retained objects are allocated, run postage flame --metric objects with the same"
+        if (broken.stream().allMatch(id -> id.type().isRetained() || id.type().isPeak())) {
+            return "To see where the " + (broken.contains(Peak.METRIC) ? "" : "retained ")
+                    + "objects are allocated, run postage flame --metric objects with the same"
                     + " scenario or program.";
         }
         // time follows the counts, so it is only worth drawing if no count broke its limit
         String metric = broken.stream()
-                .filter(id -> !MetricId.standard().contains(id) && !id.type().isRetained())
+                .filter(id -> !MetricId.standard().contains(id)
+                        && !id.type().isRetained()
+                        && !id.type().isPeak())
                 .filter(id -> !id.type().isTime() || broken.size() == 1)
                 .findFirst()
                 .map(id -> " --metric '" + id.label() + "'")

@@ -53,6 +53,7 @@ public final class Diagnosis {
         return paragraphs(causes.stream().limit(leading).toList())
                 .add(SizeDiagnosis.explainsAll(measured) && !blame.hasPaths() ? new Content() : blame.opening())
                 .add(paragraphs(causes.stream().distinct().skip(leading).toList()))
+                .add(PeakSection.ofBreach(measured))
                 .add(Blame.atStartup(measured))
                 .add(SizeDiagnosis.outlook(measured));
     }

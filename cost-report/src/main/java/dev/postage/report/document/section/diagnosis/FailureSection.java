@@ -1,6 +1,7 @@
 package dev.postage.report.document.section.diagnosis;
 
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Peak;
 import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Prominence;
@@ -107,7 +108,8 @@ public final class FailureSection {
     }
 
     private static boolean needsMethods(Measured measured) {
-        if (SizeDiagnosis.explainsAll(measured)) {
+        if (SizeDiagnosis.explainsAll(measured)
+                || MetricFormatter.broken(measured).equals(List.of(Peak.METRIC))) {
             return false;
         }
         Culprits culprits = measured.culprits();

@@ -15,6 +15,7 @@ import dev.postage.report.document.section.diagnosis.LineSections;
 import dev.postage.report.document.section.table.ServiceRows;
 import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.document.text.LineFormatter;
+import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.Savings;
@@ -43,6 +44,7 @@ public final class ExpensiveLines {
     private static final int ADVICE_WIDTH = 111;
 
     private final Result report;
+    private final MetricId rankedBy;
     private final List<Measured> scenarios;
 
     /**
@@ -53,12 +55,18 @@ public final class ExpensiveLines {
 
     /** @param rank the position among the lines of its scenario, from 0 */
     private record Entry(Measured scenario, LineCost line, int rank, List<Waste> advice) {
-        String share() {
-            return Numbers.percent(percent(scenario, line, Metric.INSTRUCTIONS));
+        long share(MetricId metric) {
+            return percent(scenario, line, metric);
+        }
+
+        /** Whether it has advice that would hold for other messages too. */
+        boolean hasFirmAdvice() {
+            return advice.stream().anyMatch(waste -> !waste.needsEqualMessages());
         }
 
         long saving() {
             return advice.stream()
+                    .filter(waste -> !waste.needsEqualMessages())
                     .mapToLong(waste -> Savings.share(waste, total(scenario)))
                     .sum();
         }
@@ -90,26 +98,37 @@ public final class ExpensiveLines {
     }
 
     public ExpensiveLines(Result report) {
+        this(report, Metric.INSTRUCTIONS);
+    }
+
+    /** @param rankedBy with any metric but instructions, the lines are in its order, whatever their advice saves */
+    public ExpensiveLines(Result report, MetricId rankedBy) {
         this.report = report;
+        this.rankedBy = rankedBy;
         scenarios = report.measured().stream()
                 .filter(each -> each.sourceLines().isPresent() && !ServiceRows.sumsUpRows(report, each))
                 .toList();
         // several endpoints may share one line, whose advice is given where it costs most
         Set<List<String>> advised = new HashSet<>();
         scenarios.stream()
-                .flatMap(ExpensiveLines::entries)
+                .flatMap(this::entries)
                 .sorted(Comparator.comparingLong(
                         entry -> -entry.line.counts().instructions() / entry.scenario.messages()))
                 .forEachOrdered(entry -> entries.add(entry.withNewAdvice(advised)));
         entries.removeIf(entry -> entry.advice.isEmpty()
                 && entry.rank > 0
                 && (entry.rank >= MAX_PER_SCENARIO || weight(entry.scenario, entry.line) < MIN_PERCENT));
-        entries.sort(Comparator.comparing((Entry entry) -> entry.advice.isEmpty())
-                .thenComparingLong(entry -> -entry.saving())
+        entries.sort(Comparator.comparing((Entry entry) -> !leads(entry))
+                .thenComparingLong(entry -> leads(entry) ? -entry.saving() : 0)
                 .thenComparingInt(Entry::rank));
     }
 
-    private static Stream<Entry> entries(Measured scenario) {
+    /** Whether its advice takes it ahead of more expensive lines. */
+    private boolean leads(Entry entry) {
+        return rankedBy == Metric.INSTRUCTIONS && entry.hasFirmAdvice();
+    }
+
+    private Stream<Entry> entries(Measured scenario) {
         SourceLines all = scenario.sourceLines().orElseThrow();
         List<LineCost> lines = all.costliest().stream()
                 .sorted(Comparator.comparingLong(line -> -weight(scenario, line)))
@@ -126,13 +145,15 @@ public final class ExpensiveLines {
 
     /** The totals that the counts of lines are a part of. */
     static Counts total(Measured scenario) {
-        return Stream.of(Metric.INSTRUCTIONS, Metric.BYTES, MetricId.time())
-                .filter(scenario.steady()::has)
+        return scenario.metrics().stream()
                 .map(metric -> metric.counts(scenario.steady().of(metric).difference()))
                 .reduce(Counts.ZERO, Counts::plus);
     }
 
-    private static long weight(Measured scenario, LineCost line) {
+    private long weight(Measured scenario, LineCost line) {
+        if (rankedBy != Metric.INSTRUCTIONS) {
+            return percent(scenario, line, rankedBy);
+        }
         return Math.max(percent(scenario, line, Metric.INSTRUCTIONS), percent(scenario, line, MetricId.time()));
     }
 
@@ -162,18 +183,14 @@ public final class ExpensiveLines {
             Table table = Table.light().listing(Noun.Special.SOURCE_LINE);
             for (Entry entry : of(scenario, shown)) {
                 table.row()
-                        .numbers(entry.share())
+                        .numbers(Numbers.percent(entry.share(rankedBy)))
                         .add(Cell.code(entry.line.position()))
                         .text(entry.mainCost());
                 Tone tone = entry.advice.isEmpty() ? Tone.PLAIN : Tone.WARNING;
                 entry.remarks().forEach(sentences -> addRemarks(table, sentences, tone, 2));
             }
             String name = report.scenarios().size() == 1 ? "" : " in " + scenario.name();
-            content.labelled(
-                    content.isEmpty()
-                            ? TITLE + name + order(shown.stream().anyMatch(entry -> !entry.advice.isEmpty()))
-                            : "In " + scenario.name() + ":",
-                    table);
+            content.labelled(content.isEmpty() ? TITLE + name + order(shown) : "In " + scenario.name() + ":", table);
         }
         long advice = entries.stream()
                 .skip(most)
@@ -223,7 +240,7 @@ public final class ExpensiveLines {
             for (Entry entry : of(scenario, entries)) {
                 table.row()
                         .add(Cell.code(entry.line.position()))
-                        .numbers(entry.share())
+                        .numbers(Numbers.percent(entry.share(rankedBy)))
                         .text(
                                 entry.mainCost(),
                                 entry.remarks().flatMap(List::stream).collect(Collectors.joining(" ")));
@@ -238,17 +255,22 @@ public final class ExpensiveLines {
         return of(scenario, entries).stream().map(Entry::line).toList();
     }
 
-    private static List<Entry> of(Measured scenario, List<Entry> some) {
+    private List<Entry> of(Measured scenario, List<Entry> some) {
         Map<Boolean, List<Entry>> advised = some.stream()
                 .filter(entry -> entry.scenario.name().equals(scenario.name()))
-                .sorted(Comparator.comparingLong((Entry entry) -> -entry.saving())
-                        .thenComparingLong(entry -> -entry.line.counts().instructions()))
-                .collect(Collectors.partitioningBy(entry -> !entry.advice.isEmpty()));
+                .sorted(Comparator.comparingLong((Entry entry) -> leads(entry) ? -entry.saving() : 0)
+                        .thenComparingLong(entry -> -rankedBy.of(entry.line.counts())))
+                .collect(Collectors.partitioningBy(this::leads));
         return Savings.merged(
                 advised.get(true),
                 advised.get(false),
-                Comparator.comparingLong(entry -> Math.max(
-                        entry.saving(), Savings.PERCENT * percent(scenario, entry.line, Metric.INSTRUCTIONS))));
+                Comparator.comparingLong(entry -> Math.max(entry.saving(), Savings.PERCENT * entry.share(rankedBy))));
+    }
+
+    private String order(List<Entry> shown) {
+        return rankedBy == Metric.INSTRUCTIONS
+                ? order(shown.stream().anyMatch(this::leads))
+                : ", by share of " + MetricWords.name(rankedBy) + ":";
     }
 
     /** Ends the title of a list of lines. */

@@ -1,13 +1,17 @@
 package dev.postage.report.document.section.table;
 
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+
 /**
  * How much a report lists.
  *
  * @param verbose whether a terminal also shows the details, and shortens nothing
  * @param allTests whether the main table of a suite has every test, and not only the most expensive ones
  * @param lines how many of the most expensive source lines a terminal shows; 0 for none
+ * @param rankedBy the metric that makes a line expensive
  */
-public record Verbosity(boolean verbose, boolean allTests, int lines) {
+public record Verbosity(boolean verbose, boolean allTests, int lines, MetricId rankedBy) {
     /** The environment variable that stands for {@code --verbose} in builds and tests, if it is {@code true}. */
     public static final String VARIABLE = "POSTAGE_VERBOSE";
 
@@ -22,7 +26,7 @@ public record Verbosity(boolean verbose, boolean allTests, int lines) {
 
     /** Without source lines. */
     public Verbosity(boolean verbose, boolean allTests) {
-        this(verbose, allTests, 0);
+        this(verbose, allTests, 0, Metric.INSTRUCTIONS);
     }
 
     /** Whether the source lines need the room of the further metrics. */

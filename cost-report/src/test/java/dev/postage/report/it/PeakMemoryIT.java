@@ -1,0 +1,112 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.sample.Sources;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The peak of a program that is known by construction: each row takes 1,000 bytes, and its link 24. */
+@Tag("ci")
+@Tag("each-jdk")
+final class PeakMemoryIT {
+    private static final String ROWS = """
+            public final class Rows {
+                static Object last;
+
+                public static void main(String[] args) {
+                    int messages = Integer.parseInt(args[1]);
+                    int rows = Integer.parseInt(args[2]);
+                    for (int i = 0; i < messages; i++) {
+                        handle(args[0].equals("stream"), args[0].equals("rare") && i % 10 == 7 ? 10 * rows : rows);
+                    }
+                }
+
+                static void handle(boolean streams, int rows) {
+                    Object[] kept = null;
+                    for (int i = 0; i < rows; i++) {
+                        byte[] row = new byte[984];
+                        kept = new Object[] {streams ? null : kept, row};
+                        last = kept;
+                    }
+                    last = null;
+                }
+            }
+            """;
+
+    private static final Pattern PEAK =
+            Pattern.compile("Peak memory: ([\\d,]+) bytes(?: exactly|, or up to ([\\d,]+) more)");
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void compile() throws IOException {
+        Sources.compile(folder.resolve("classes"), ".", Map.of("Rows", ROWS), "--release", "17");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "buffer, --no-lines, 102400, 102400",
+        "buffer, --delivery=Rows#handle, 102400, 102400",
+        "buffer, --inside=Rows#handle, 102400, 102400",
+        "stream, --no-lines, 2048, 102400",
+        "rare, --no-lines, 1024000, 1024000"
+    })
+    void theTruePeakIsWithinTheStatedError(String way, String option, long truth, long allocated) throws IOException {
+        String out =
+                count("--metric peak.bytes " + option, way + " {n} 100").ends(0).out();
+
+        Matcher peak = PEAK.matcher(out);
+        assertThat(peak.find()).as(out).isTrue();
+        long bytes = number(peak.group(1));
+        long error = peak.group(2) == null ? 0 : number(peak.group(2));
+        assertThat(truth).isBetween(bytes, bytes + error);
+        assertThat(error).isLessThanOrEqualTo(allocated / 32);
+        assertThat(out).contains("It was allocated by:\n  Rows.handle(Rows.java:15)");
+    }
+
+    @Test
+    void bufferingFailsAgainstABaselineThatStreamedAsManyBytes() throws IOException {
+        count("--metric peak.bytes --save-baseline main", "stream {n} 100").ends(0);
+        count("--baseline main", "stream {n} 100").ends(0);
+
+        assertThat(count("--baseline main", "buffer {n} 100").ends(3).out())
+                .contains("keeps up to 102,376 bytes alive instead of 2,024", "Rows.handle(Rows.java:15)");
+    }
+
+    @Test
+    void aConstantLimitGuardsStreaming() throws IOException {
+        String options = "--sizes 10,20,40,80 --limit *:peak.bytes<=constant";
+
+        count(options, "stream {n} {size}").ends(0);
+        assertThat(count(options, "buffer {n} {size}").ends(3).out())
+                .contains("Linear instead of constant: 1,024 bytes alive at once per item");
+    }
+
+    @Test
+    void aLimitThatCannotBeMeasuredDoesNotPass() throws IOException {
+        String command =
+                "count --limit *:peak.bytes<=1000000 --at 1,40,80 -- -XX:+DisableExplicitGC -cp classes Rows buffer {n} 100";
+
+        assertThat(CommandLineRun.of(folder, command.split(" ")).ends(4).out()).contains("-XX:+DisableExplicitGC");
+    }
+
+    private CommandLineRun count(String options, String arguments) throws IOException {
+        return CommandLineRun.of(
+                folder, ("count --at 1,40,80 " + options + " -- -cp classes Rows " + arguments).split(" "));
+    }
+
+    private static long number(String text) {
+        return Long.parseLong(text.replace(",", ""));
+    }
+}

@@ -1,0 +1,79 @@
+package dev.postage.report.it;
+
+import static dev.postage.report.it.EditedOrders.FAST;
+import static dev.postage.report.it.EditedOrders.SLOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One session of {@code --watch}, from the first report to its end in the middle of a run. */
+@Tag("ci")
+final class WatchIT {
+    private static final String ENDLESS = "new java.util.concurrent.CompletableFuture<>().join()";
+
+    @TempDir
+    private Path folder;
+
+    private CommandLineProcess watch;
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void followsEachCompilation() throws Exception {
+        EditedOrders orders = new EditedOrders(folder);
+        orders.build(SLOW);
+        watch = CommandLineProcess.start(folder, EditedOrders.command("count --watch"));
+        try {
+            awaitRounds(1);
+            assertThat(watch.out()).contains("Orders.handle(Orders.java:13)");
+
+            orders.build("Integer.parseInt(\"no number\")");
+            awaitRounds(2);
+            assertThat(watch.out() + watch.err()).contains("NumberFormatException");
+
+            orders.build(ENDLESS);
+            List<ProcessHandle> outdated = awaitJvms();
+            orders.build(FAST);
+            awaitRounds(3);
+            assertThat(outdated).noneMatch(ProcessHandle::isAlive);
+            assertThat(watch.out())
+                    .containsSubsequence(
+                            "Changed: Orders", "-> 40", "Orders.handle(Orders.java:13) no longer calls String.matches");
+
+            orders.build(ENDLESS);
+            List<ProcessHandle> running = awaitJvms();
+            watch.process().destroy();
+            watch.ends(143);
+            assertThat(running).noneMatch(ProcessHandle::isAlive);
+        } finally {
+            watch.process().destroy();
+        }
+    }
+
+    private void awaitRounds(int count) throws Exception {
+        await(() -> watch.err()
+                        .lines()
+                        .filter(line -> line.startsWith("Waiting for new class files"))
+                        .count()
+                >= count);
+    }
+
+    private List<ProcessHandle> awaitJvms() throws Exception {
+        await(() -> !watch.jvms().isEmpty());
+        return watch.jvms();
+    }
+
+    private void await(Callable<Boolean> condition) throws Exception {
+        while (!condition.call()) {
+            assertThat(watch.process().waitFor(50, TimeUnit.MILLISECONDS))
+                    .as(watch.err())
+                    .isFalse();
+        }
+    }
+}

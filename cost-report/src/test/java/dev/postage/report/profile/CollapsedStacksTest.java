@@ -1,0 +1,76 @@
+package dev.postage.report.profile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cli.TestConsole;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class CollapsedStacksTest {
+    @TempDir
+    private Path folder;
+
+    private TestConsole console;
+
+    @BeforeEach
+    void open() {
+        console = new TestConsole(folder, Map.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "shop.Till.main;shop.Till.add 100\n",
+                "shop/Till.main_[i];shop/Till.add_[j] 60\nshop/Till.main_[j];shop/Till.add_[j] 40",
+                "\uFEFF# a comment\r\n\r\nshop.Till.main;shop.Till.add\t99.6 \r\n"
+            })
+    void profilersWriteTheSameStackInSeveralWays(String text) throws IOException {
+        Files.writeString(folder.resolve("cpu.txt"), text);
+
+        assertThat(console.execute("flame", "cpu.txt", "-o", "out.collapsed"))
+                .as(console::err)
+                .isZero();
+        assertThat(folder.resolve("out.collapsed")).content().isEqualTo("shop.Till.main(..);shop.Till.add(..) 100\n");
+    }
+
+    @Test
+    void aDifferenceNamesWhatGrew() throws IOException {
+        Files.writeString(folder.resolve("a.txt"), "Shop.main;Shop.price 100\nShop.main;Shop.ship 50\n");
+        Files.writeString(folder.resolve("b.txt"), "Shop.main;Shop.price 400\nShop.main;Shop.ship 50\n");
+
+        assertThat(console.execute("flame", "--diff", "a.txt", "b.txt", "-o", "changed.svg"))
+                .isZero();
+        assertThat(console.err()).contains("Shop.price", "300").doesNotContain("instructions", "per message");
+    }
+
+    @Test
+    void aFrameStaysText() throws IOException {
+        Files.writeString(folder.resolve("a.txt"), "<b onload=x>;</script><i> 1\n");
+
+        assertThat(console.execute("flame", "a.txt", "-o", "page.html")).isZero();
+        assertThat(folder.resolve("page.html")).content().doesNotContain("<b onload", "</script><i>");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a;b 1\\na;c      | line 2: this is not a collapsed stack
+            a;b 0           | has no stack with a count
+            a;b 1 2\\na 3 4  | it is a difference already
+            a 999999999999999\\nb 2 | line 2: the numbers add up to more than
+            """)
+    void badInputIsExplained(String text, String message) throws IOException {
+        Files.writeString(folder.resolve("a.txt"), text.replace("\\n", "\n"));
+
+        assertThat(console.execute("flame", "a.txt")).isEqualTo(1);
+        assertThat(console.err()).contains(message);
+        assertThat(folder.resolve("flame.html")).doesNotExist();
+    }
+}
