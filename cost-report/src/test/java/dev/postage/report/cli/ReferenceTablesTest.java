@@ -181,7 +181,7 @@ final class ReferenceTablesTest {
     @Test
     void givesAdviceForEveryCauseOfVariation() throws IOException {
         assertHas(
-                "not-exact.md",
+                "exactness.md",
                 header("cause", "what to do")
                         + Stream.of(Cause.values())
                                 .map(cause -> row(cause.label(), cause.remedy()))
