@@ -14,6 +14,9 @@ import java.util.Optional;
 /**
  * Keeps the fixed date inside the JVM. If a program that has seen it is about to contact the outside world, the JVM is halted
  * first, and Postage starts it again with the real date.
+ *
+ * <p>The halted JVM runs no {@code finally} blocks or shutdown hooks. The restart breaks the first outside connection
+ * to a server on a port that the system chose, so such a server needs a fixed port.
  */
 public final class FixedDateGuard implements ContactTracker.Calendar {
     /** EX_TEMPFAIL of sysexits.h. Postage goes by the contact log, since a program may use any exit code. */

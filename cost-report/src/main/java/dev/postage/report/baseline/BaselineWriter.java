@@ -56,6 +56,12 @@ import java.util.stream.Stream;
  * {@code all scenarios} in addition to its own. Its own limit on a metric replaces a shared one.
  *
  * <p>Names are sorted, and lines are indented so that {@code git diff} shows the scenario above each change.
+ *
+ * <p>{@code place} has digests of the host, user and folders. The conditions {@code program.digest}, {@code
+ * program.arguments} and {@code program.jdkClasses} tell whether the program and the JDK's classes that it ran are
+ * unchanged on another platform, and {@code program.libraries} has the version of each library. For a {@code
+ * @MessageCost} test, {@code program.testInputs} is a digest of its inputs, and {@code program.testShared} has its
+ * totals in the shared JVM if they differ from those in its own.
  */
 final class BaselineWriter {
     static final String VERSION = "baseline-version 4";

@@ -27,6 +27,9 @@ import java.util.stream.Collectors;
  * <p>One edit can move hundreds of tests. Filed under the edited method, that takes one line, and the lines of two branches add up when
  * they are merged. {@code ENTRY} is a digest of an entry's name and numbers, so its drift lapses when it is rewritten.
  *
+ * <p>If one branch rewrites an entry and another adds drift to it, their merge loses one of the two changes. The next
+ * edit that this test runs may then be charged with it.
+ *
  * @param byMethod the change in each entry's totals
  */
 record Drift(SortedMap<String, SortedMap<String, Counts>> byMethod) {

@@ -34,6 +34,9 @@ import java.util.stream.Collectors;
  * <p>The parts are those of {@link BaselineWriter}, {@link SuiteLines} and {@link Drift}. Each method and entry takes one line, which
  * means the same wherever a merge puts it. Git sees a conflict if two branches change neighbouring lines, so a blank line separates the
  * lines of one method or test from those of the next.
+ *
+ * <p>{@code inventory complete} says that the file lists all main code, so that any other class is new, and {@code
+ * resources listed} says the same of the main resources.
  */
 final class SuiteFileWriter {
 

@@ -47,6 +47,10 @@ import java.util.stream.Stream;
  *
  * <p>The numbers are totals of all runs, except for those of the cheapest request. In version 4, {@code code CLASS} is a heading above its
  * methods, and {@code own-thread} applies to every test.
+ *
+ * <p>{@code scaffolding} is what an entry leaves out, and {@code own-thread} marks a test that was counted without the
+ * work that it hands over. {@code data} is a digest of the test's data. {@code unloaded} is a method of the main code
+ * that no test loaded.
  */
 final class SuiteLines {
     private static final String OWN_THREAD = "own-thread";

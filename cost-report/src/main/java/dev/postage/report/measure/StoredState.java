@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 /**
  * Finds out whether a run finds what an earlier one has stored, as when a program skips the IDs that it knows. Its runs
  * then do different work for the same messages, and their difference is not the cost of a message.
+ *
+ * <p>If an earlier command has already stored every message, all runs agree. That is only noticed if the IDs are
+ * random.
  */
 final class StoredState {
     /** How a program stores and finds things. */

@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
 /**
  * Decides which numbers of a scenario are too low because code could not be instrumented. Such code spoils only the
  * part of a run in which it ran. If the agent could not tell when that was, it spoils everything.
+ *
+ * <p>Code that runs at startup, in the first quarter of the messages or briefly at exit spoils only the totals of whole
+ * runs. Code that runs in later messages spoils the steady cost too.
  */
 public final class UncountedReach {
     /** The middle of a run, which is the earliest window for a steady cost, starts after its first quarter. */

@@ -16,7 +16,11 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Decides which libraries may be behind a breach, if they have changed since the baseline. */
+/**
+ * Decides which libraries may be behind a breach, if they have changed since the baseline.
+ *
+ * <p>A jar that keeps its version, such as a snapshot, is not seen to have changed.
+ */
 public final class LibrarySuspects {
     /** Code has grown if it has more than one part in this many of all growth in instructions. */
     private static final int SHARE_DIVISOR = 10;

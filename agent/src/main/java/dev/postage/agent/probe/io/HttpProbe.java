@@ -13,7 +13,12 @@ import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Counts outgoing HTTP calls where the {@linkplain HttpClients clients} accept them. */
+/**
+ * Counts outgoing HTTP calls where the {@linkplain HttpClients clients} accept them.
+ *
+ * <p>A call counts on the thread that starts it, even if it fails or is answered from the client's cache. A gRPC stream
+ * is one call. Apache HttpClient's pipelined requests and leased endpoints are missed.
+ */
 public final class HttpProbe implements Probe {
     private final Optional<MetricEmitter> urlConnection = Optional.of(new FirstUse());
 

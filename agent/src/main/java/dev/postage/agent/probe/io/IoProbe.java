@@ -15,6 +15,13 @@ import java.util.Optional;
 /**
  * Counts socket and file I/O where it leaves the JVM: at the calls of the native methods of the JDK and of Netty. A native
  * method cannot be instrumented itself, so the code goes into its callers.
+ *
+ * <p>A transfer such as {@code FileChannel.transferTo} counts as both reading and writing. Reads from sockets count
+ * only in bytes, because two replies may arrive in one read. With TLS, the bytes are the encrypted ones.
+ *
+ * <p>It does not count the waking of a selector, a {@code Pipe}, access to mapped files, the syncs implied by {@code
+ * SYNC} or {@code DSYNC}, the connection implied by TCP Fast Open, or the I/O of the JVM, the agent and excluded
+ * classes.
  */
 public final class IoProbe implements Probe {
     /** The JDK for Windows has other native methods. Those for Linux and macOS share theirs. */

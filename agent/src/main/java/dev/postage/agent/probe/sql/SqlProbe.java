@@ -10,7 +10,14 @@ import java.util.Optional;
 import jdk.internal.misc.Unsafe;
 import net.bytebuddy.jar.asm.ClassReader;
 
-/** Counts SQL statements, rows and commits at the JDBC interfaces. */
+/**
+ * Counts SQL statements, rows and commits at the JDBC interfaces.
+ *
+ * <p>A batch is one statement, listed under its first command, and an empty batch is none. A failed call, a call to a
+ * mock and a pool's test query count too, but {@code isValid}, {@code rollback} and savepoints do not. A wrapper that
+ * delegates to another thread may be counted twice. Rows leave out generated keys, and calls through a driver's own
+ * classes or reflection. XA commits that bypass {@code Connection.commit} are missed.
+ */
 public final class SqlProbe implements Probe {
     private static final int CONSTANT_CLASS = 7;
 

@@ -14,7 +14,13 @@ import java.util.concurrent.Executor;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Counts the tasks that are handed to other threads, and the threads that are started. */
+/**
+ * Counts the tasks that are handed to other threads, and the threads that are started.
+ *
+ * <p>A task given to a {@code ForkJoinPool} counts whichever thread ends up running it, and a periodic task counts
+ * once. Any executor that runs its queue in {@code execute}, {@code run} or {@code drain} is taken to have no thread of
+ * its own, so the tasks that are submitted to it from inside it are missed.
+ */
 public final class HandoffProbe implements Probe {
     private static final String THREAD = "java/lang/Thread";
 

@@ -14,6 +14,9 @@ import net.bytebuddy.jar.asm.Opcodes;
  *
  * <p>A monitor is counted before {@code monitorenter}. Code after it would lie outside the range of the handler that releases the
  * monitor, and the JIT compilers refuse a method that could throw there.
+ *
+ * <p>A failed {@code tryLock}, an optimistic read, reacquiring a lock after a wait, native {@code synchronized} methods
+ * and semaphores do not count.
  */
 public final class LockProbe implements Probe {
     private static final String LOCKS = "java/util/concurrent/locks/";

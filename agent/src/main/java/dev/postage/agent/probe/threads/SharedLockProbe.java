@@ -10,7 +10,16 @@ import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Counts the long-lived locks that messages take, and the instructions that run while one is held. */
+/**
+ * Counts the long-lived locks that messages take, and the instructions that run while one is held.
+ *
+ * <p>Those instructions are charged to the outermost lock. If a helper method takes the lock and returns, its caller's
+ * own instructions are missed, but not those of the methods that the caller calls.
+ *
+ * <p>Locks inside {@code java.util.concurrent} (except the copy-on-write collections), NIO channels, {@code Thread} and
+ * reference queues are left out because they follow timing. So are {@code StringBuffer}, {@code Throwable} and the
+ * streams on arrays, which two threads hardly ever use at once.
+ */
 public final class SharedLockProbe implements Probe {
     private static final int VERSION_OFFSET = 6;
 

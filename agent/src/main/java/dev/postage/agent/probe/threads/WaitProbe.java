@@ -8,7 +8,13 @@ import dev.postage.agent.library.EventLoops;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
 
-/** Counts the sleeps and timed waits that run into their limit, and the time that they asked for. */
+/**
+ * Counts the sleeps and timed waits that run into their limit, and the time that they asked for.
+ *
+ * <p>A wait that succeeds, is interrupted or has no timeout does not count. {@code Object.wait}, {@code Thread.join}
+ * and {@code parkNanos} do not say why they returned, so they count if they return after their timeout. On Windows, a
+ * wait that ends a timer tick early is therefore missed.
+ */
 public final class WaitProbe implements Probe {
     private final Optional<MetricEmitter> nativeWaits = Optional.of(new NativeWaitEmitter());
     private final Optional<MetricEmitter> epollWaits = Optional.of(new EpollWaitEmitter());

@@ -9,7 +9,12 @@ import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Counts the bytes that the JVM copies in bulk. It counts after the call, so a copy that throws adds nothing. */
+/**
+ * Counts the bytes that the JVM copies in bulk. It counts after the call, so a copy that throws adds nothing.
+ *
+ * <p>That covers {@code System.arraycopy}, {@code clone} on an array, and {@code Unsafe.copyMemory} and {@code
+ * copySwapMemory}. A reference counts as 4 bytes, or 8 without compressed references.
+ */
 public final class CopyProbe implements Probe {
     private final Emitter everywhere = new Emitter(false);
     private final Emitter outsideIntrinsics = new Emitter(true);

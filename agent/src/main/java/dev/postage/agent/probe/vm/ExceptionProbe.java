@@ -8,7 +8,12 @@ import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Counts the throwables that are created and the stack frames that they capture, both inside {@code Throwable}. */
+/**
+ * Counts the throwables that are created and the stack frames that they capture, both inside {@code Throwable}.
+ *
+ * <p>The JVM creates {@code StackOverflowError} and its preallocated {@code OutOfMemoryError}s without a constructor,
+ * so they are missed.
+ */
 public final class ExceptionProbe implements Probe, MetricEmitter {
     private static final String THROWABLE = "java/lang/Throwable";
 

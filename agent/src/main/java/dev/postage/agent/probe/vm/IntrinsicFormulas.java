@@ -18,6 +18,9 @@ import net.bytebuddy.jar.asm.Opcodes;
  * The uncounted methods of all supported JDKs whose work grows with their input, each with the formula for its bytes.
  * If a method has become the only caller of its intrinsic, as most of those for strings have in JDK 27, the formula
  * stays with that method.
+ *
+ * <p>A search counts the bytes up to the end of the match, each once even if it backtracks. A comparison counts one
+ * side, up to the first difference. All bytes weigh the same, although hashing one takes far longer than comparing one.
  */
 final class IntrinsicFormulas {
     private static final String LATIN1 = "java/lang/StringLatin1";
