@@ -42,7 +42,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Compares what a project's messages and tests cost now with what they cost at one of its commits. For one use on one thread. */
+/**
+ * Compares what a project's messages and tests cost now with what they cost at one of its commits. For one use on one
+ * thread.
+ *
+ * <p>A module that does not build, or whose test JVM crashes, does not affect the verdict on the others. A module that
+ * was renamed or split is compared with the one that most of its test classes came from.
+ */
 final class CommitComparison {
     private static final String TESTS = "tests";
     private static final String SCENARIOS = "scenarios";

@@ -41,6 +41,10 @@ import java.util.stream.Stream;
 /**
  * Divides the verdict of a comparison. A shard judges its own rows, and leaves to the merge whatever depends on all of
  * them: the changed methods, the lines that would accept their costs, and whether enough was checked.
+ *
+ * <p>Endpoints, hot methods on background threads and the total of those threads are judged in each shard. A shard
+ * overwrites its JSON file as soon as it starts, so that one which is killed counts as missing, even if an earlier
+ * attempt has passed.
  */
 public final class Shards {
     /** The build arguments that are known to choose tests, and hold no secret. */

@@ -21,6 +21,10 @@ import java.util.stream.Stream;
 /**
  * Finds the modules that a comparison has taken for scaffolding, although they have changes that no test has checked.
  *
+ * <p>A dependency's scope does not say whether a module ships. A change is unchecked if it is in a method that no other
+ * test checks, or that costs exactly as before there, or in a static initialiser, a resource, the build file or a
+ * library.
+ *
  * @param unchecked the changed methods that it has not checked
  */
 record UncheckedSupport(

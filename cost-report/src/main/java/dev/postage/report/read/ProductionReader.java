@@ -31,6 +31,13 @@ import java.util.stream.Collectors;
 /**
  * Turns the rows of one counts file into what the main code costs in them, with the libraries that it calls.
  *
+ * <p>The scaffolding that it takes off is the test code with its work in the JDK, mocks, testing libraries such as
+ * MockMvc, the runner's output stream, a test's own JDBC calls, and modules that only tests depend on. Main code that
+ * any of these calls still counts, and so do a spy's real method and a test's calls of any other library.
+ *
+ * <p>Set-up methods, constructors and initialisers of test classes, the callbacks of extensions, and containers such as
+ * a {@code @TestFactory} get rows of their own, so that a costly set-up hides nothing in the tests.
+ *
  * @param names from {@link CodeReader#add}
  */
 record ProductionReader(

@@ -11,6 +11,10 @@ import java.util.function.ToLongFunction;
 /**
  * Decides how much of a change a hot method has checked, and had to check.
  *
+ * <p>A callee that its calls have missed gives exit code 4 if its tests at the base are gone, or if it is called
+ * directly and has grown too much in other tests. Any other only gets a warning, even in a strict gate, because it may
+ * just build an error text, or implement an interface in a class that the hot method is never given.
+ *
  * @param findings all those of the report
  */
 record HotCoverage(HotMethod hot, List<? extends Finding> findings) {

@@ -18,7 +18,7 @@ public final class Rule<C> {
 
     /**
      * @param name a few words in lower case, which reports and their JSON give
-     * @param sentence what it decides, with its numbers; the manual and reports show it
+     * @param sentence what it decides, with its numbers; reports show it, and the manual has it or a summary
      */
     public Rule(String name, String sentence, Predicate<C> condition) {
         this.name = name;

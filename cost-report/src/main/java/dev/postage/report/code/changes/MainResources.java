@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 /**
  * The main resources on the class path of a suite.
  *
+ * <p>A resource is a change if a test JVM opened it at any time, even before the first test. It has no cost of its own
+ * and can affect any test, so changed code that has grown keeps the blame.
+ *
  * @param digests by name, those of the copies that were read; several modules may have one
  * @param listed false if the counts or the baseline say nothing about resources, so that none counts as changed
  */

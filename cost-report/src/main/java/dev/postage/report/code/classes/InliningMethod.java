@@ -24,6 +24,9 @@ import org.objectweb.asm.tree.VarInsnNode;
 /**
  * A Kotlin method that contains copies of inline functions. The functions of test classes count as its own code.
  *
+ * <p>A changed function counts as having run wherever a method with a copy ran, even in a branch that was not taken. A
+ * copy in a test is counted as scaffolding, so that row must also keep its limits with the scaffolding included.
+ *
  * @param origins the lines that it has copies of
  * @param ownDigest of its name and of everything but the copies, so it stays the same if only those functions change
  */

@@ -9,7 +9,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Answers whether a read for each item is new, from what the class files of both commits show. */
+/**
+ * Answers whether a read for each item is new, from what the class files of both commits show.
+ *
+ * <p>A read is new if the loops of its method read more things than at the base, and the loop has not just moved. A new
+ * read therefore passes if it replaces another. The answer is unknown if an unchanged loop that reads and writes gains
+ * a read further down, if one such method is new and another is gone, or if another method loses the same read.
+ */
 public final class LoopHistory {
     /** A loop that gives each job its own transaction cannot read ahead, so it needs no such advice. */
     public static final Answer JOB =

@@ -26,7 +26,14 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
-/** Tells the loops of one method that repeat a call for each item from those that don't grow with the data. */
+/**
+ * Tells the loops of one method that repeat a call for each item from those that don't grow with the data.
+ *
+ * <p>A loop is over pages or attempts if it takes no element from a collection, or ends once the call succeeds. It is
+ * over chunks if its elements are collections, its index skips elements, or it fills and empties a batch, so a read for
+ * each list in a list of lists passes too. Enums, elements that are written out, and static fields with upper-case
+ * names are constants. Elements that come from a query are always items.
+ */
 public final class Loops {
     private static final String CHUNK = "java/util/(\\w*List|\\w*Set|Collection)|java/lang/Iterable|.*/(Page|Slice)";
     private static final String CURSOR = ".*(Iterator|Enumeration|ResultSet|RowSet|Cursor)";

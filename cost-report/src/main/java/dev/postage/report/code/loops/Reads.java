@@ -28,6 +28,10 @@ import org.objectweb.asm.tree.LdcInsnNode;
 /**
  * Answers whether a call reads. What a test saw it do ranks first, and then what it is declared to do. A name alone
  * leaves the answer unknown. Not thread-safe.
+ *
+ * <p>The answer is also unknown for a stored procedure, for an untested request whose verb the code does not show, and
+ * for a read behind other methods, which might answer from a cache. A statement's text overrides its method, so an
+ * insert that returns rows is a write, even through {@code executeQuery}.
  */
 final class Reads {
     static final Answer NO_TEXT = Answer.unknown("whether the statement reads or writes");

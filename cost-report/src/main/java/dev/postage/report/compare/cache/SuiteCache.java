@@ -45,6 +45,9 @@ import tools.jackson.databind.module.SimpleModule;
 /**
  * Keeps the costs of a commit's tests in the {@link ResultCache}. They are reused for the same files, libraries, Postage,
  * build arguments, test JVMs and {@link BuildEnvironment}. Not thread-safe.
+ *
+ * <p>The base is counted again if one of its tests failed, was skipped or was left out, and runs now, so that a subset
+ * never stands for the whole. The date and the contents of a database are not part of the key.
  */
 public final class SuiteCache {
     private static final ObjectMapper JSON = JsonMapper.builder()

@@ -30,6 +30,10 @@ import java.util.stream.Stream;
  * First runs with random data neither show a regression nor rule one out. So if such a test matters, runs with equal
  * seeds take their module's place, before any question is asked.
  *
+ * <p>In those runs, each test draws numbers that depend only on its name. The main code draws from a separate sequence,
+ * so that one more {@code new Random()} there does not change a test's data. A test that fails only with these seeds is
+ * not checked, and is no error, because a database outside the build may already have its "random" IDs.
+ *
  * @param findings gets notes on the tests that cannot be given equal data
  */
 record EqualData(SuiteCounter base, SuiteCounter now, Findings findings) {

@@ -25,6 +25,9 @@ import java.util.Set;
  * The {@linkplain TestCost#isUnmetered unmetered} tests of two commits. Their totals are enough if no change reaches
  * them and they have not moved. Any other needs the costs of its methods, so its commit must be counted again.
  *
+ * <p>The totals include the scaffolding, so they may move by at most 1 % of what the main code's methods cost without
+ * their callees.
+ *
  * @param unaffected the names of those whose totals are enough
  */
 public record LongTests(boolean recountsBase, boolean recountsWorkingTree, List<String> unaffected) {

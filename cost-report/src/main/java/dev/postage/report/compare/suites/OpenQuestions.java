@@ -30,6 +30,10 @@ import java.util.stream.Stream;
  * Settles what the first runs of two commits leave open. An edited test is decided by its version at the base, and all
  * that is then about to fail is counted again.
  *
+ * <p>For an old test, the base supplies the compiled tests, their helpers and their data, and the working tree supplies
+ * the main code, the resources, the libraries and the build. An edited test that has grown runs with its whole module.
+ * One that is only needed to check a method runs with its class. None of these runs is cached.
+ *
  * @param first the verdict on each module's first run
  * @param mayRun false if the exit code is already certain, so that no further run could change it
  */

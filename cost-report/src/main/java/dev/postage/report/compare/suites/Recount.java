@@ -24,6 +24,13 @@ import java.util.stream.Stream;
 /**
  * Counts all that is about to fail once more, on both sides. Each round is one {@link Experiment} for all the questions
  * that it can answer, and each row takes its result from the first round that settles it.
+ *
+ * <p>A row fails only if it again grows by more than its limit allowed in the first runs. A test that went from 10,000
+ * to 15,000 instructions was allowed 3,000 more, so its second runs must differ by more than 3,000.
+ *
+ * <p>Files outside the checkout survive between runs, so a test may find its earlier result and skip the changed
+ * method. Such a run is ignored. If a row cannot be counted again, growth in changed code still fails, and growth
+ * elsewhere gives exit code 4.
  */
 record Recount(SuiteComparison comparison, Experiment experiment) {
     /** From the cheapest to the last resort. */

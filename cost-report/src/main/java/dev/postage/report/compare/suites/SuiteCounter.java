@@ -22,6 +22,10 @@ import java.util.stream.Stream;
  * Counts the ordinary tests of a commit. The agent slows tests down, so those that fail run again without it. Those
  * that then pass are counted once more, with longer timeouts, because a count that was cut short could hide a
  * regression. So are the tests that the build has retried, and those whose counts were lost.
+ *
+ * <p>A failed test first runs with its class alone. If it passes there, all tests of the first run follow in the same
+ * order, because a test that fails only after another has left state behind is still broken. A test that passes without
+ * the agent, but never with it, keeps its count up to the failure, and fails only if that count already breaks a limit.
  */
 public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
     static final String CHECKING = "to try failed tests without the agent";

@@ -12,7 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Divides the growth behind one broken limit of a row among the changes that the row ran. */
+/**
+ * Divides the growth behind one broken limit of a row among the changes that the row ran.
+ *
+ * <p>Code accounts for growth if it has grown by at least half as much. The cause is the changed method that adds most,
+ * by its own work or by calling others more often, so a caller whose growth is all in a changed callee is not named. A
+ * changed library is the cause if it grew as much as its caller, unless that caller has a costly new call or a longer
+ * loop.
+ */
 final class GrowthShares {
     /** A change with a smaller share has no part in the growth. */
     private static final double NOTABLE = 0.05;

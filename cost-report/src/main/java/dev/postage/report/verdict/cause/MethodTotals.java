@@ -22,6 +22,9 @@ import java.util.function.UnaryOperator;
 /**
  * Compares what each method costs in a whole suite with a saved baseline, which has no room for its cost in each row.
  * Not thread-safe.
+ *
+ * <p>If a changed method's total has grown by 6,000 instructions, it accounts for up to 6,000 in each row that ran it,
+ * but never for more than it cost there.
  */
 final class MethodTotals {
     private final SavedSuite baseline;

@@ -8,7 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Ranks the changes that may be to blame for growth outside the changed code. */
+/**
+ * Ranks the changes that may be to blame for growth outside the changed code.
+ *
+ * <p>First come the libraries and the methods with a new call that the row ran, then the resources that its classes
+ * name, and then the initialisers, set-up methods and declarations of the classes that it uses. Any other method that
+ * it ran, and any other resource, follow. The writers of static fields that it reads come last.
+ */
 public record Suspects(SuiteChanges changes) {
     /**
      * The changes that can have made unchanged code more expensive in a row, the likeliest first.

@@ -21,7 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Decides which growth of a hot method fails. */
+/**
+ * Decides which growth of a hot method fails.
+ *
+ * <p>Each test is judged by itself, because it is one kind of message, and a mean over all tests would hide the rare
+ * kinds. Trades are judged by the estimated time, so that a commit and its revert cannot both fail unless one of them
+ * exceeds the bounds of a trade, adds a shared lock, or breaks a wide limit in calls that throw.
+ */
 public final class HotRules {
     /** A message may cost this many times the mean of all calls, of which most can be idle ticks. */
     private static final int COSTLIEST_CALL = 10;

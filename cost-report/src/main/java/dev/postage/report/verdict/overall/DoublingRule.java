@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
 /**
  * Finds the changed methods that cost twice as much as before or take a new lock, however little their tests or
  * messages grew. Not thread-safe.
+ *
+ * <p>Doubling is often intended, as when a method gains validation, so it is only a notice unless the gate is strict or
+ * the {@link BackgroundRule} applies.
  */
 public final class DoublingRule {
     /** What a call must add. One more check doubles a getter, but a loop with a call in it passes this floor. */

@@ -22,7 +22,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Compares the {@link OutsideWork} of a suite with its baseline's. Like a row, the remainder fails only if changed code can explain its growth. */
+/**
+ * Compares the {@link OutsideWork} of a suite with its baseline's. Like a row, the remainder fails only if changed code
+ * can explain its growth.
+ *
+ * <p>The remainder only gets a notice if timers, mocks or class loading can explain its growth, or if a new or edited
+ * test uses the changed classes, threads or sockets. Any other new or edited test makes its limit four times as high.
+ * Startup never gets more than a notice.
+ */
 public final class OutsideGrowth {
     public static final Rule<Background> BACKGROUND_TOTAL = new Rule<>(
             "background total",
