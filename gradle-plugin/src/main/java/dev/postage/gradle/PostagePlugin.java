@@ -155,7 +155,10 @@ public final class PostagePlugin implements Plugin<Project> {
                 });
     }
 
-    /** An isolated subproject has to assume the default. */
+    /**
+     * An isolated subproject has to assume the default. A build that moves the root's build directory must therefore
+     * apply the plugin to the root project too, or the report stays in {@code build}.
+     */
     private static DirectoryProperty rootBuildDirectory(Project project) {
         if (project.getDepth() > 0 && GradleSupport.isIsolated(project)) {
             return project.getObjects()

@@ -13,8 +13,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>It replaces {@code @Test}. Together with {@code @ParameterizedTest}, or in a {@code @ParameterizedClass}, each set of arguments
  * has its own cost. The test first runs once like any other. Then it runs once per message in a separate JVM, with its whole life
- * cycle and its extensions. Only the body is counted there, or what {@link #inside} or {@link #requests} names. The numbers are the same on
- * every machine.
+ * cycle and its extensions. Only the body is counted there, or what {@link #inside} or {@link #requests} names. The
+ * numbers do not depend on the machine's speed or load, but they do depend on the JDK and the compiler.
+ *
+ * <p>The display name of a set of arguments identifies it in the baseline, so values can be added and reordered. Use
+ * {@code Named.of} for arguments that have no stable name. With Spring Boot, every message gets fresh mocks and, with
+ * {@code @Transactional}, its own transaction.
  *
  * <p>A limit is a number, such as {@code "12"}, or growth against the baseline, such as {@code "+2%"}. Every test
  * also has the default limits of its baseline: 5 % more instructions unless the estimated time clearly
@@ -49,6 +53,9 @@ public @interface MessageCost {
     /**
      * Count only these methods and what they call, on any thread. Each is written as {@code package.Class#method}. The default is
      * the test's body.
+     *
+     * <p>Kotlin functions are named as in the source, and may suspend: {@code shop.Till#add} also matches a function of
+     * the companion object or of {@code Till.kt}.
      */
     String[] inside() default {};
 
@@ -60,6 +67,10 @@ public @interface MessageCost {
      * instead of the test's body. Each is an endpoint such as {@code "GET /orders/{id}"} or a listener such as
      * {@code "com.acme.Shipping.onOrder"}, and may contain {@code *}. So {@code "*"} counts all endpoints, listeners and scheduled
      * jobs. It cannot be combined with {@link #inside}.
+     *
+     * <p>A route matches only its successful requests; the others are named like {@code "GET /orders/{id} (failed)"}.
+     * The test has the default limits of an endpoint, and its retained memory covers the whole JVM, including the
+     * client. It always needs a JVM of its own.
      */
     String[] requests() default {};
 
@@ -73,6 +84,9 @@ public @interface MessageCost {
      *
      * <p>The test receives the size in its last {@code int} or {@code long} parameter that has no annotation. So can a {@code
      * BeforeEach} method, which is not counted and is therefore the place to build the input. The ordinary run gets the largest size.
+     *
+     * <p>Only tests with sizes can use such a method, so give them a class of their own. A parameterized test declares
+     * the size after its own arguments. Each size needs at least one JVM.
      */
     int[] sizes() default {};
 

@@ -17,6 +17,13 @@ import java.util.stream.Collectors;
 /**
  * Writes totals in Prometheus's text format. Each JVM has its own series: a sum would fall whenever one of them restarts, and {@code rate}
  * would mistake the rest for new work.
+ *
+ * <p>This query gives the SQL statements per request across all JVMs:
+ *
+ * <pre>{@code
+ * sum by (request) (rate(postage_request_sql_statements_total[5m]))
+ *   / sum by (request) (rate(postage_requests_total[5m]))
+ * }</pre>
  */
 public final class PrometheusText {
     /** By metric name, because the samples of a metric must be adjacent. */
