@@ -5,8 +5,6 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Fills in the tables of the results page. Each table goes between the lines {@code <!-- generated: NAME -->} and
@@ -14,7 +12,7 @@ import java.util.TreeMap;
  */
 public final class ResultsPage {
     private static final String END = "<!-- end -->";
-    private static final int MISSES_PER_JDK = 5;
+    private static final int MISSES_PER_JDK = 3;
 
     private ResultsPage() {}
 
@@ -25,8 +23,7 @@ public final class ResultsPage {
      */
     public static String update(String page, List<JdkResult> results) {
         String updated = replace(page, "accuracy", accuracy(results));
-        updated = replace(updated, "misses", misses(results));
-        return replace(updated, "workloads", workloads(results));
+        return replace(updated, "misses", misses(results));
     }
 
     private static String accuracy(List<JdkResult> results) {
@@ -70,25 +67,6 @@ public final class ResultsPage {
                                     "%.1f× too %s",
                                     point.factor(), point.predictedNs() > point.measuredNs() ? "high" : "low"))));
         }
-        return table.toString();
-    }
-
-    private static String workloads(List<JdkResult> results) {
-        StringBuilder table = new StringBuilder("| workload |");
-        results.forEach(
-                result -> table.append(" measured on JDK ").append(result.jdk()).append(" | estimated |"));
-        table.append("\n|---|").append("--:|--:|".repeat(results.size())).append('\n');
-        Map<String, String> rows = new TreeMap<>();
-        for (JdkResult result : results) {
-            for (Accuracy.Point point : result.estimate().points()) {
-                rows.merge(
-                        point.workload(),
-                        " " + duration(point.measuredNs()) + " | " + duration(point.predictedNs()) + " |",
-                        String::concat);
-            }
-        }
-        rows.forEach((workload, cells) ->
-                table.append("| `").append(workload).append("` |").append(cells).append('\n'));
         return table.toString();
     }
 

@@ -22,8 +22,6 @@ class ResultsPageTest {
             <!-- generated: misses -->
             <!-- end -->
             The causes.
-            <!-- generated: workloads -->
-            <!-- end -->
             """;
 
     /** The times are 16, 1.25 and 0.4 times the estimates, which makes the scale factor 2. */
@@ -39,7 +37,7 @@ class ResultsPageTest {
                         "| 17 | estimated time | 1 of 3 (33 %) | 5.00× | 8.0× | 2.00 |",
                         "| 17 | instructions | 1 of 3 (33 %) | 5.00× | 8.0× | 0.200 ns |",
                         "| 17 | `slow` | 1.6 µs | 200 ns | 8.0× too low |\n| 17 | `quick` | 1.6 ms | 8 ms | 5.0× too high |",
-                        "| `even` | 50 ns | 80 ns |");
+                        "| 17 | `even` | 50 ns | 80 ns | 1.6× too high |");
     }
 
     @Test

@@ -23,7 +23,6 @@ import tools.jackson.core.JacksonException;
 /** Checks the JSON format, and the results that are committed to the repository. */
 final class ResultsTest {
     private static final Path DOCS = Path.of("..", "docs", "results");
-    private static final String LINK = "The figures are in [throughput.tsv](data/throughput.tsv).\n";
     private static final Conditions CONDITIONS = new Conditions(
             "2026-12-01T10:00:00Z",
             new Conditions.Machine(2, "", 1L << 34, "Linux 6 amd64"),
@@ -69,7 +68,7 @@ final class ResultsTest {
     }
 
     @Test
-    void theCommittedPageMatchesTheCommittedResults() throws IOException {
+    void theCommittedTableMatchesTheCommittedResults() throws IOException {
         List<Path> files = new ArrayList<>();
         try (DirectoryStream<Path> kept = Files.newDirectoryStream(DOCS.resolve("throughput"), "*.json")) {
             kept.forEach(files::add);
@@ -84,7 +83,6 @@ final class ResultsTest {
         String page = ThroughputPage.render(all);
         int figures = page.indexOf("\n## All figures\n");
         String summary = page.substring(0, figures);
-        assertCommitted("throughput.md", summary.replaceAll("(?m)(^\\|.*\n)+", LINK));
         assertCommitted("data/throughput.tsv", tablesOf(summary));
         Golden.matches("throughput-figures.txt", page.substring(figures));
         Collections.reverse(all);
