@@ -17,7 +17,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Notices that somebody has edited a source file and forgotten to compile it. */
+/**
+ * Notices that somebody has edited a source file and forgotten to compile it.
+ *
+ * <p>Class files have no checksum of their source, so this goes by dates, and misses outdated classes that were copied
+ * after the edit.
+ */
 final class StaleClasses {
     private static final int MAX_NAMED = 3;
 

@@ -7,7 +7,13 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The schema versions of {@code postage.yaml}. They have the same keys and differ only in their defaults. */
+/**
+ * The schema versions of {@code postage.yaml}. They have the same keys and differ only in their defaults.
+ *
+ * <p>To migrate from 1 to 2, a user adds {@code expect: exact} to the scenarios that must fail when two JVMs differ. A
+ * baseline keeps its conditions until it is saved again, but a saved call tree does not record which threads were
+ * counted.
+ */
 enum SchemaVersion {
     /** Numbers are exact, every thread counts, and the clock is real. */
     STRICT("1", Expectation.EXACT, Clock.REAL),

@@ -25,6 +25,9 @@ import java.util.Optional;
 /**
  * Measures the call tree of a scenario or program.
  *
+ * <p>The paths add up to the total that {@code check} reports. With fewer than 127 messages they may differ by a few
+ * instructions, because the JDK compiles a method handle after that many calls.
+ *
  * @param sideBySide whether the runs of N and 2N are made at the same time
  * @param wholeCost whether a scenario with sizes is drawn with its constant and linear parts
  */

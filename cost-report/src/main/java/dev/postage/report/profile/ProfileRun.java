@@ -22,6 +22,9 @@ import java.util.Optional;
 /**
  * Samples a scenario or program and writes the graph.
  *
+ * <p>The graph leaves out the warm-up and the threads that are not counted, whereas a {@code .jfr} file has everything.
+ * The comparison of counted and really allocated bytes may miss the last 20 ms of allocation.
+ *
  * @param time how long to sample after the warm-up, roughly
  * @param flightRecorder whether to use the Flight Recorder even if async-profiler works
  * @param countsToo whether allocations are also counted exactly, which shows what the JIT removed

@@ -17,7 +17,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Charges each call path of a tree to the last source line on it. */
+/**
+ * Charges each call path of a tree to the last source line on it.
+ *
+ * <p>A line thus pays for its calls into the JDK, libraries and proxies, but not for callbacks into the program's own
+ * code. The code of a Kotlin inline function is charged to the line that calls it.
+ */
 public final class LineCollector {
     /** The bodies of lambdas, as javac and Kotlin name them. */
     private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+)\\$[0-9]+|(.+?)\\$lambda[$-].*");

@@ -25,7 +25,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Decides which of the calls that the agent has watched are work that is done twice, and what they cost in all. */
+/**
+ * Decides which of the calls that the agent has watched are work that is done twice, and what they cost in all.
+ *
+ * <p>A call is a repeat if one message makes it again with the same input, result and cost. That must hold for nearly
+ * all calls that follow another of that method, or four in five in a loop, and for 5 % of all its calls. A query is a
+ * repeat if it is a plain {@code select} with the same parameters, and no other statement, rollback or wait came in
+ * between. Across messages, the findings are a constant input, a text that is parsed again, and a file that is opened
+ * again.
+ *
+ * <p>A message is an outermost call of the user's code, so a call that only a test or a main loop repeats is no
+ * finding. A call is ruled out if it has an effect, or involves state that the agent cannot see in full. A library's
+ * own static state stays hidden all the same.
+ */
 public final class RepeatedWork {
     public static final RepeatedWork NONE = new RepeatedWork(List.of());
 

@@ -8,6 +8,9 @@ import java.util.stream.Stream;
 /**
  * Work that a message could do without. It is advice, and never affects a verdict.
  *
+ * <p>Tests may pass after a change that breaks other data, so a remedy states what the user must check. Savings do not
+ * overlap unless the advice says so. Batching has no figure, because its gain depends on the server.
+ *
  * @param rule the {@linkplain WasteRule#id() rule} that found it
  * @param line the line to change. Its description says what is wasteful, and its counts are those of the wasteful work
  *     in all messages. For a loop, it also names the line that makes the calls

@@ -25,7 +25,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Matches each {@link WasteRule} against the calls of one tree. Counts are totals of all messages. */
+/**
+ * Matches each {@link WasteRule} against the calls of one tree. Counts are totals of all messages.
+ *
+ * <p>Only the common logging libraries are recognised, and no logger of the project. A log argument gets no advice if
+ * other code uses it too, or if computing it may have a side effect.
+ */
 record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<MethodKey, List<MethodNode>> code) {
     static final int MIN_REPEATS = 3;
     static final int TINY_BYTES = 128;

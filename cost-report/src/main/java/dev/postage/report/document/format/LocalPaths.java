@@ -11,7 +11,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Takes the folders of this machine out of a comment, whose readers have no use for them. */
+/**
+ * Takes the folders of this machine out of a comment, whose readers have no use for them.
+ *
+ * <p>The names of tests and requests, SQL statements and URLs stay as they are. A top-level folder such as {@code /app}
+ * could also begin a route, so below it only existing files, sources, logs and build output are shortened.
+ */
 public final class LocalPaths {
     private static final String SEPARATOR = "(?:/|\\\\|&#92;)";
 

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 /**
  * How much room a terminal gives to text.
  *
+ * <p>A report is cut to one screen however many rows, causes or notes it has: explanations go first, and then the ends
+ * of long lists. Its last line still counts every row.
+ *
  * @param rows how many entries a list or a supporting table shows, at least 1
  * @param parts how many scenarios or causes a section shows, at least 1
  * @param detail what else there is room for

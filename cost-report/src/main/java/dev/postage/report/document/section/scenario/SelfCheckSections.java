@@ -29,7 +29,12 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** Evidence that the counts are complete: the agent's totals next to the JVM's own, and which classes were counted. */
+/**
+ * Evidence that the counts are complete: the agent's totals next to the JVM's own, and which classes were counted.
+ *
+ * <p>The JVM's total comes from {@code ThreadMXBean}, and is unknown with virtual threads. It exceeds the agent's by
+ * the objects that the JVM creates internally, such as stack traces.
+ */
 public final class SelfCheckSections {
     /** How the agent's reason for a class starts if the user excluded it. */
     private static final String EXCLUDED_BY_USER = "excluded by option";
