@@ -21,7 +21,7 @@ public interface BaseChoice {
     /**
      * Chooses it for a snapshot of the repository.
      *
-     * @throws LaunchException if there is no such commit, or a pull request would be compared with itself
+     * @throws LaunchException if there is no such commit, or a pull request or push would be compared with itself
      */
     Base choose(WorkingCopy repository, String snapshot) throws LaunchException, InterruptedException;
 

@@ -42,8 +42,14 @@ public final class BuildEvent {
             new Names("BUILDKITE_MERGE_QUEUE_BASE_BRANCH", List.of("BUILDKITE_MERGE_QUEUE_BASE_COMMIT"), List.of()),
             new Names("BUILDKITE_PULL_REQUEST_BASE_BRANCH", List.of(), List.of()));
 
-    private static final List<String> BRANCH =
-            List.of("GITHUB_REF", "CI_COMMIT_BRANCH", "BRANCH_NAME", "BUILD_SOURCEBRANCH", "BUILDKITE_BRANCH");
+    private static final List<String> BRANCH = List.of(
+            "GITHUB_REF",
+            "CI_COMMIT_BRANCH",
+            "BRANCH_NAME",
+            "BITBUCKET_BRANCH",
+            "BITBUCKET_TAG",
+            "BUILD_SOURCEBRANCH",
+            "BUILDKITE_BRANCH");
     private static final List<String> DEFAULT_BRANCH =
             List.of("/repository/default_branch", "CI_DEFAULT_BRANCH", "BUILDKITE_PIPELINE_DEFAULT_BRANCH");
     private static final List<String> BEFORE_PUSH =
@@ -108,6 +114,20 @@ public final class BuildEvent {
     /** The hash that the branch had before this push; on Jenkins, that of its last successful build. */
     public Optional<String> beforePush() {
         return hashes(BEFORE_PUSH).findFirst();
+    }
+
+    /** Whether this push has created its branch or tag. GitLab also writes zeros for a manual or scheduled job. */
+    boolean createsBranch() {
+        return BEFORE_PUSH.stream().anyMatch(name -> value(name).matches("0+"))
+                && value("CI_PIPELINE_SOURCE").matches("(push)?");
+    }
+
+    /** Whether the job is known to be for a tag or a branch other than this one, whose name may start with a remote. */
+    boolean buildsOtherThan(String branch) {
+        return branches(BRANCH)
+                .findFirst()
+                .filter(built -> !("/" + branch).endsWith("/" + built))
+                .isPresent();
     }
 
     private Stream<String> branches(List<String> names) {

@@ -80,9 +80,14 @@ public final class History {
             }
         }
         String hash = hashes.get(0);
-        // Git cannot fetch an abbreviated hash
         throw new LaunchException("this clone lacks " + hash + ", which the build server names as the base. Fetch it"
-                + " with: " + repository.fetchCommand() + (hash.length() < Git.SHA_1_DIGITS ? "" : " " + hash));
+                + " with: " + fetchCommand(hash));
+    }
+
+    /** The command that fetches all history and this commit. */
+    String fetchCommand(String hash) throws LaunchException, InterruptedException {
+        // Git cannot fetch an abbreviated hash
+        return repository.fetchCommand() + (hash.length() < Git.SHA_1_DIGITS ? "" : " " + hash);
     }
 
     /** A local branch or a fork's branch may have the target's name, and yet hold the change. */
@@ -107,6 +112,11 @@ public final class History {
     public boolean hasCommitsBeyond(String revision) throws LaunchException, InterruptedException {
         int snapshots = repository.commit("HEAD").equals(Optional.of(head)) ? 0 : 1;
         return count(revision + ".." + head) > snapshots;
+    }
+
+    /** Whether the checked-out commit is known to have no parent. */
+    boolean isFirstCommit() throws LaunchException, InterruptedException {
+        return !repository.isShallow() && repository.commit("HEAD^").isEmpty();
     }
 
     /** The hash of the merge base with a commit; empty if the clone lacks either. */

@@ -26,10 +26,15 @@ record MergeBaseChoice(Optional<String> revision, BuildEvent event, boolean onSe
             base = history.mergeBase(revision.get());
         } else {
             base = history.defaultMergeBase(event.defaultBranch());
-            // other branches are checked as a whole, or a second push would hide the first one's regression
-            if (event.beforePush().isPresent() && !history.hasCommitsBeyond(base.hash())) {
-                return beforePush(history, event.beforePush().get(), base);
+        }
+        // a branch with commits of its own is checked as a whole, or a second push would hide the first one's regression
+        if (mayBePush() && !history.hasCommitsBeyond(base.hash())) {
+            Optional<String> before =
+                    event.beforePush().isEmpty() ? Optional.empty() : history.findMergeBase(event.beforePush().get());
+            if (before.isPresent()) {
+                return beforePush(before.get(), base);
             }
+            requireNothingPushed(history, base);
         }
         requireChange(event, revision.orElse(""), base.hash(), repository, snapshot);
         List<String> notes = new ArrayList<>();
@@ -43,6 +48,33 @@ record MergeBaseChoice(Optional<String> revision, BuildEvent event, boolean onSe
                     + " To check the last commit, run: postage compare HEAD~");
         }
         return described(base, notes);
+    }
+
+    /** Whether a job has to check its commits. With {@code HEAD} as the base, it asks only about uncommitted files. */
+    private boolean mayBePush() {
+        return (event.isKnownServer() || (onServer && revision.isEmpty()))
+                && event.pullRequest().isEmpty()
+                && !revision.equals(Optional.of("HEAD"));
+    }
+
+    /** Keeps a push from passing because it was compared with itself. Its last commit's parent could hide the others. */
+    private void requireNothingPushed(History history, MergeBase tip) throws LaunchException, InterruptedException {
+        if (event.buildsOtherThan(tip.branch())) {
+            return;
+        }
+        if (event.beforePush().isPresent()) {
+            String before = event.beforePush().get();
+            throw LaunchException.notComparable("this push cannot be checked, because the clone shares no history with "
+                    + abbreviated(before) + ", the commit before it. The clone is too shallow, or the push was forced."
+                    + " Name the last commit that was checked, as in 'postage compare COMMIT', or fetch the missing one"
+                    + " with: " + history.fetchCommand(before));
+        }
+        if (!event.createsBranch() && !history.isFirstCommit()) {
+            throw LaunchException.notComparable("there is no base to compare with, because " + tip.branch()
+                    + " already has the commit being built, and the build server names no earlier one. Name the last"
+                    + " commit that was checked, as in 'postage compare HEAD~' if each push is one commit or merge."
+                    + " To only fill the cache or check uncommitted files, run: postage compare HEAD");
+        }
     }
 
     /** Keeps a pull request from passing because it was compared with itself. */
@@ -61,18 +93,11 @@ record MergeBaseChoice(Optional<String> revision, BuildEvent event, boolean onSe
         }
     }
 
-    private static Base beforePush(History history, String before, MergeBase tip)
-            throws LaunchException, InterruptedException {
-        Optional<String> shared = history.findMergeBase(before);
-        if (shared.isEmpty()) {
-            String note = "This push was not checked, because the clone lacks the history of " + abbreviated(before)
-                    + ", the commit before it. The clone is too shallow, or the push was forced.";
-            return described(tip, List.of(note));
-        }
-        String name = abbreviated(shared.get());
-        return shared.get().equals(tip.hash())
+    private static Base beforePush(String shared, MergeBase tip) {
+        String name = abbreviated(shared);
+        return shared.equals(tip.hash())
                 ? described(tip, List.of("There are no new commits to check on " + tip.branch() + "."))
-                : new Base(name, shared.get(), name + ", the commit before this push", List.of());
+                : new Base(name, shared, name + ", the commit before this push", List.of());
     }
 
     private static Base described(MergeBase base, List<String> notes) {

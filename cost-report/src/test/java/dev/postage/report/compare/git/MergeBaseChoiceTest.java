@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,12 +48,19 @@ final class MergeBaseChoiceTest {
     }
 
     @Test
-    void saysWhyAPushWasNotChecked() throws Exception {
-        assertThat(onServer(Optional.empty(), Map.of(BEFORE_PUSH, "ab".repeat(20)))
-                        .notes())
-                .singleElement()
-                .asString()
-                .contains("lacks the history of abababab,");
+    void givesNoVerdictOnAPushWithoutItsEarlierCommit() {
+        for (Map<String, String> job :
+                List.of(Map.of(BEFORE_PUSH, "ab".repeat(20)), Map.of("BUILDKITE_BRANCH", "main"))) {
+            assertThatThrownBy(() -> onServer(Optional.empty(), job))
+                    .hasMessageContaining("Name the last commit that was checked")
+                    .isInstanceOfSatisfying(
+                            LaunchException.class,
+                            refusal -> assertThat(refusal.isNotComparable()).isTrue());
+        }
+    }
+
+    @Test
+    void saysThatARebuildHasNoNewCommits() throws Exception {
         assertThat(onServer(Optional.empty(), Map.of(BEFORE_PUSH, sh("git rev-parse main")))
                         .notes())
                 .containsExactly("There are no new commits to check on main.");
