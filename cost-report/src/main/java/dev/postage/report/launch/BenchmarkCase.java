@@ -29,6 +29,9 @@ public record BenchmarkCase(ScenarioPlan plan) {
     /** The key for N: a number, {@link #FROM_COUNTS} or {@link #AS_REQUESTED}. */
     public static final String LENGTH = "length";
 
+    /** What the key for a parameter starts with. Its value is URL-encoded. */
+    public static final String PARAMETER = "param.";
+
     /** N follows from what an operation costs. */
     public static final String FROM_COUNTS = "auto";
 

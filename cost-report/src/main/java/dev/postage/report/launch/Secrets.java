@@ -8,6 +8,7 @@ import dev.postage.report.runs.Redaction;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,6 +181,13 @@ public final class Secrets {
     private Secrets addJavaArguments(List<String> words) {
         JavaArguments java = new JavaArguments(IndirectOptions.expanded(words, directory));
         java.options().stream().filter(JVM_OPTION.asMatchPredicate()).forEach(this::addOption);
+        if (words.contains(BenchmarkCase.MAIN_CLASS)) {
+            // a benchmark prints its parameters as it gets them: decoded
+            addArguments(java.arguments().stream()
+                    .filter(argument -> argument.startsWith(BenchmarkCase.PARAMETER))
+                    .map(argument -> URLDecoder.decode(argument, StandardCharsets.UTF_8))
+                    .toList());
+        }
         if (!words.contains(ScenarioPlan.TEST_MAIN_CLASS)) {
             return addArguments(java.arguments());
         }

@@ -196,7 +196,8 @@ final class BenchmarksIT {
         assertThat(project.run("count").ends(2).err()).contains("no META-INF/BenchmarkList", "annotation processor");
 
         project.compile(ARRAYS.formatted(""), "");
-        assertThat(project.run("count", "-e", "fills").ends(2).err()).contains("no benchmark matches '-e fills'");
+        assertThat(project.run("count", "-e", "fills", "-p", "pin=7731").ends(2).err())
+                .contains("no benchmark matches '-e fills -p pin=***'");
         assertThat(project.run("count", "-wrong").ends(2).err()).contains("JMH cannot select the benchmarks");
         assertThat(project.run("count --inside shop.Bench#fills").ends(2).err()).contains("do not apply to JMH");
         assertThat(project.run("count --sizes 1,2,4,8", "-p", "array={size}")

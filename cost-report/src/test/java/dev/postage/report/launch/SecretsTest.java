@@ -28,6 +28,12 @@ final class SecretsTest {
     }
 
     @Test
+    void hidesABenchmarksParameterBothEncodedAndDecoded() throws Exception {
+        Program program = new Program(List.of(BenchmarkCase.MAIN_CLASS, "param.password=ti%2Fger%21"), folder);
+        assertThat(Secrets.of(program, Map.of()).hideIn("ti%2Fger%21 ti/ger!")).isEqualTo("*** ***");
+    }
+
+    @Test
     void showsAddressesWithoutTheirCredentials() throws Exception {
         Program program = new Program(
                 List.of(

@@ -2,6 +2,7 @@ package dev.postage.report.launch.jmh;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -11,12 +12,14 @@ import java.util.TreeMap;
  * @param name JMH's name for it: {@code package.Class.method}, or the name of its group in place of the method's
  * @param className the binary name of its class
  * @param parameters the values of each {@code @Param}, by name
+ * @param declared the values that the annotations list, even if the command line replaces them
  * @param options the options that JMH would give to its forked JVMs
  */
 record Benchmark(
         String name,
         String className,
         SortedMap<String, List<String>> parameters,
+        Set<String> declared,
         Batch batch,
         Threads threads,
         List<String> options) {

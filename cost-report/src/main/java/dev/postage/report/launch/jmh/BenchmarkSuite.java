@@ -7,6 +7,7 @@ import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Sizes;
+import dev.postage.report.runs.Redaction;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -56,8 +57,10 @@ public final class BenchmarkSuite {
         List<String> arguments = classPath.java().arguments();
         List<Benchmark> found = JmhCatalog.read(classPath.locations(), arguments);
         if (found.isEmpty()) {
-            throw new IllegalArgumentException("no benchmark matches '" + String.join(" ", arguments)
-                    + "'. To list the benchmarks, run JMH with -l");
+            String withoutValues = arguments.stream()
+                    .map(argument -> argument.replaceFirst("(?s)=.+", "=" + Redaction.HIDDEN))
+                    .collect(Collectors.joining(" "));
+            throw new IllegalArgumentException("no benchmark matches '" + withoutValues + "'. To list the benchmarks, run JMH with -l");
         }
         if (!command.sizes().isEmpty() && found.stream().noneMatch(BenchmarkSuite::takesSize)) {
             throw new IllegalArgumentException("no benchmark has the @Param that gets {size}. Check its name after -p");
@@ -179,7 +182,7 @@ public final class BenchmarkSuite {
                 BenchmarkCase.OPERATIONS + "=" + batch.operations(),
                 BenchmarkCase.GROUP + "=" + benchmark.threads().group(),
                 BenchmarkCase.LENGTH + "=" + BenchmarkCase.FROM_COUNTS));
-        values.forEach((name, value) -> arguments.add("param." + name + "=" + encoded(value)));
+        values.forEach((name, value) -> arguments.add(BenchmarkCase.PARAMETER + name + "=" + encoded(value)));
         return arguments;
     }
 
@@ -188,12 +191,19 @@ public final class BenchmarkSuite {
         return value.equals(ScenarioPlan.SIZE) ? value : URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
-    private static String name(Benchmark benchmark, SortedMap<String, String> values) {
+    static String name(Benchmark benchmark, SortedMap<String, String> values) {
         String parameters = values.entrySet().stream()
                 .filter(parameter -> !parameter.getValue().equals(ScenarioPlan.SIZE))
-                .map(parameter -> parameter.getKey() + "=" + readable(parameter.getValue()))
+                .map(parameter -> parameter.getKey() + "=" + shown(benchmark, parameter.getKey(), parameter.getValue()))
                 .collect(Collectors.joining(","));
         return benchmark.method() + (parameters.isEmpty() ? "" : "[" + parameters + "]");
+    }
+
+    /** A secret is known by its position among the parameter's values, because a digest could confirm a guess. */
+    private static String shown(Benchmark benchmark, String name, String value) {
+        return SecretParameters.isSecret(name, value, benchmark.declared().contains(value))
+                ? "#" + (benchmark.parameters().get(name).indexOf(value) + 1)
+                : readable(value);
     }
 
     /** A value that has to be changed gets its hash code, so that names stay unique. */

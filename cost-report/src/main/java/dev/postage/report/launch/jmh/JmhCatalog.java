@@ -14,10 +14,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Asks a project's own copy of JMH which benchmarks a command line selects, since the format of its list changes between releases.
@@ -121,7 +124,14 @@ final class JmhCatalog {
                 (Integer) setting(entry, "getThreads").orElse(1),
                 IntStream.of((int[]) get(entry, "getThreadGroups")).sum());
         String name = (String) get(entry, "getUsername");
-        return new Benchmark(name, className(entry), parameters(entry), batch, threads, jvmOptions);
+        return new Benchmark(name, className(entry), parameters(entry), declaredValues(entry), batch, threads, jvmOptions);
+    }
+
+    private static Set<String> declaredValues(Object entry) throws ReflectiveOperationException {
+        Map<?, ?> declared = (Map<?, ?>) optional(get(entry, "getParams")).orElse(Map.of());
+        return declared.values().stream()
+                .flatMap(values -> Stream.of((String[]) values))
+                .collect(Collectors.toSet());
     }
 
     /** JMH writes a nested class with dots. Its stub is in a subpackage of the class's own, which shows where the package ends. */
