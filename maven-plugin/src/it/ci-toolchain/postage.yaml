@@ -5,3 +5,4 @@ scenarios:
     main: shop.Main
     arguments: ["{n}"]
     delivery: shop.Main#row
+    limits: [objects<=1]

@@ -2,6 +2,7 @@ package dev.postage.gradle;
 
 import dev.postage.plugin.PostageException;
 import dev.postage.plugin.ScenarioCommands;
+import dev.postage.report.console.BuildServer;
 import javax.inject.Inject;
 import org.gradle.api.file.DirectoryProperty;
 import org.gradle.api.file.FileCollection;
@@ -40,6 +41,12 @@ public abstract class CheckTask extends PostageTask {
         return getJavaLauncher()
                 .map(launcher -> launcher.getMetadata().getJavaRuntimeVersion())
                 .getOrElse(Runtime.version().toString());
+    }
+
+    /** A check without a baseline or limit passes on a developer's machine, and a build server must not reuse that. */
+    @Input
+    protected boolean isBuildServer() {
+        return BuildServer.variable(System.getenv()).isPresent();
     }
 
     /** Provided by Gradle. */

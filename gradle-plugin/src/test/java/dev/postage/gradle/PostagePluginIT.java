@@ -113,6 +113,8 @@ final class PostagePluginIT {
 
     @Test
     void checksScenariosAgainstTheirBaseline() throws Exception {
+        assertThat(gradle.passes("postageCheck")).contains("No baseline found");
+        assertThat(gradle.with("CI", "true").fails("postageCheck")).contains("nothing was checked");
         assertThat(gradle.passes("postageSaveBaseline", "postageCheck"))
                 .containsPattern("row .* 1\\.0 +32\\.0 .* pass");
         Path summary = folder.resolve("summary.md");

@@ -190,6 +190,10 @@ final class ReadCommand implements Callable<Integer> {
                 new SuiteGate(console.directory(), limits, baseline, savedBaseline.map(Requests::baselineName), strict);
         gate.requireWritable();
         Reading result = check(gate, graph);
+        // only now, because a module without tests needs no baseline
+        if (baseline.isEmpty() && limits.isEmpty()) {
+            baselineOptions.requireMayOnlyCount(console);
+        }
         writer.print(result.report(), all);
         writer.writeFiles(result.report());
         if (graph.isPresent()) {

@@ -142,8 +142,12 @@ public final class ReportOptions {
         Baselines baselines = Baselines.nextTo(selection.configuration().file());
         List<ScenarioPlan> plans =
                 selection.scenarios().stream().map(ConfiguredScenario::plan).toList();
-        return gate(
+        Gate gate = gate(
                 session, baselines, plans, choosesBaseline() ? baselines.names() : List.of(), selection.limitsGrowth());
+        if (gate.baseline().isEmpty() && limits.isEmpty() && !selection.hasLimits()) {
+            baseline.requireMayOnlyCount(session.console());
+        }
+        return gate;
     }
 
     /** Saving a baseline accepts today's costs, so it compares only if it is asked to. */
