@@ -122,12 +122,9 @@ public final class BuildEvent {
                 && value("CI_PIPELINE_SOURCE").matches("(push)?");
     }
 
-    /** Whether the job is known to be for a tag or a branch other than this one, whose name may start with a remote. */
-    boolean buildsOtherThan(String branch) {
-        return branches(BRANCH)
-                .findFirst()
-                .filter(built -> !("/" + branch).endsWith("/" + built))
-                .isPresent();
+    /** The branch or tag that is being built. */
+    Optional<String> branch() {
+        return branches(BRANCH).findFirst();
     }
 
     private Stream<String> branches(List<String> names) {

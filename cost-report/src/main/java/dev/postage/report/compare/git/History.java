@@ -114,6 +114,11 @@ public final class History {
         return count(revision + ".." + head) > snapshots;
     }
 
+    /** The branch that is checked out; empty for a detached {@code HEAD}. */
+    Optional<String> branch() throws LaunchException, InterruptedException {
+        return repository.target("HEAD").map(ref -> ref.replaceFirst("^refs/heads/", ""));
+    }
+
     /** Whether the checked-out commit is known to have no parent. */
     boolean isFirstCommit() throws LaunchException, InterruptedException {
         return !repository.isShallow() && repository.commit("HEAD^").isEmpty();

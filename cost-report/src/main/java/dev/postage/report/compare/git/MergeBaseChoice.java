@@ -59,7 +59,9 @@ record MergeBaseChoice(Optional<String> revision, BuildEvent event, boolean onSe
 
     /** Keeps a push from passing because it was compared with itself. Its last commit's parent could hide the others. */
     private void requireNothingPushed(History history, MergeBase tip) throws LaunchException, InterruptedException {
-        if (event.buildsOtherThan(tip.branch())) {
+        Optional<String> built = event.isKnownServer() ? event.branch() : history.branch();
+        if (built.isPresent() && !("/" + tip.branch()).endsWith("/" + built.get())) {
+            // this tag or other branch has no commits of its own
             return;
         }
         if (event.beforePush().isPresent()) {
