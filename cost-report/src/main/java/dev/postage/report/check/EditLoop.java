@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,11 @@ public final class EditLoop {
     /** By the name of a result. */
     private final Map<String, Shown> shown = new HashMap<>();
 
+    private final Previews previews;
+
+    /** The scenarios whose changed lines this round has shown in a preview. */
+    private final Set<String> previewed = new HashSet<>();
+
     private boolean started;
     private boolean reported;
 
@@ -68,6 +74,7 @@ public final class EditLoop {
         this.gate = job.gate();
         this.job = job;
         this.console = gate.session().console();
+        this.previews = new Previews(job.request().owners());
     }
 
     /**
@@ -100,11 +107,14 @@ public final class EditLoop {
             console.out().println("Changed: " + names(changed));
         }
         started = true;
+        previewed.clear();
+        console.progress().runs().restart();
         Session session = new Session(gate.session().settings(), console, own);
         try {
             Engine engine = job.engine(session);
             answerQuickly(engine, isCurrent);
             check(session, engine, isCurrent);
+            preparePreviews(engine, isCurrent);
         } catch (LaunchException e) {
             if (isCurrent.getAsBoolean()) {
                 console.note(e.getMessage());
@@ -133,16 +143,48 @@ public final class EditLoop {
 
     /** A program that fails here fails again in the check, which explains it. */
     private void answerQuickly(Engine engine, BooleanSupplier isCurrent) throws InterruptedException {
-        for (ScenarioPlan plan : job.plans()) {
+        for (ScenarioPlan plan : quickPlans()) {
             Shown last = shown.get(plan.name());
-            if (last != null && last.outdated && last.cost.repeatable() && !plan.isService()) {
-                LineCosts lines = engine.linesAfterEdit(
-                        plan.atLargestSize(), last.cost, job.request().owners());
-                if (lines.problem().isEmpty() && isCurrent.getAsBoolean()) {
-                    show(new Shown(last.cost, standard(lines.steady().total()), lines, false));
-                }
+            if (!last.outdated) {
+                continue;
+            }
+            Optional<Section> preview = previews.afterEdit(engine, plan, last.cost);
+            if (!isCurrent.getAsBoolean()) {
+                previews.forget();
+                return;
+            }
+            if (preview.isPresent()) {
+                previewed.add(plan.name());
+                print(preview.get());
+                continue;
+            }
+            LineCosts lines = engine.linesAfterEdit(
+                    plan.atLargestSize(), last.cost, 1, job.request().owners());
+            if (lines.problem().isEmpty() && isCurrent.getAsBoolean()) {
+                show(new Shown(last.cost, standard(lines.steady().total()), lines, false));
             }
         }
+    }
+
+    private void preparePreviews(Engine engine, BooleanSupplier isCurrent) throws InterruptedException {
+        for (ScenarioPlan plan : quickPlans()) {
+            Shown last = shown.get(plan.name());
+            if (!last.outdated) {
+                previews.prepare(engine, plan, last.cost);
+            }
+            if (!isCurrent.getAsBoolean()) {
+                previews.forget();
+                return;
+            }
+        }
+    }
+
+    /** The scenarios for which one JVM can be trusted. */
+    private List<ScenarioPlan> quickPlans() {
+        return job.plans().stream()
+                .filter(plan -> !plan.isService() && shown.containsKey(plan.name()))
+                .filter(plan -> shown.get(plan.name()).cost.repeatable())
+                .toList();
     }
 
     private void check(Session session, Engine engine, BooleanSupplier isCurrent)
@@ -219,14 +261,18 @@ public final class EditLoop {
                 .filter(before -> before.cost.figures().messages() == messages);
         if (last.isPresent()) {
             Shown before = last.get();
-            boolean hasLines =
-                    !before.lines.lines().isEmpty() && !now.lines.lines().isEmpty();
+            boolean hasLines = !previewed.contains(name)
+                    && !before.lines.lines().isEmpty()
+                    && !now.lines.lines().isEmpty();
             List<LineCost> lines =
                     hasLines ? LineChanges.between(before.lines.recorded(), now.lines.lines()) : List.of();
-            Section change = GainSections.sinceLastRun(name, before.total, now.total, lines, messages);
-            console.out().print(TerminalReport.section(change, console.coloured(console.out())));
-            console.out().flush();
+            print(GainSections.sinceLastRun(name, before.total, now.total, lines, messages));
         }
+    }
+
+    private void print(Section change) {
+        console.out().print(TerminalReport.section(change, console.coloured(console.out())));
+        console.out().flush();
     }
 
     /** The first report and every failure are whole. Any other leaves the change on the screen. */

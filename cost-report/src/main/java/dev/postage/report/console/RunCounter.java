@@ -9,6 +9,12 @@ public final class RunCounter {
 
     RunCounter() {}
 
+    /** Numbers the following runs from 1. */
+    public synchronized void restart() {
+        begun = 0;
+        expected = 0;
+    }
+
     /** Announces a measurement that will probably take so many runs. */
     public synchronized void expect(int further) {
         expected = begun + further;

@@ -149,9 +149,12 @@ public final class Engine implements AutoCloseable {
     /**
      * The lines of a program that has been edited since its cost was measured, in as few runs as that cost needed.
      * Nothing confirms them, and they lack any new work outside its message loop.
+     *
+     * @param divisor 1 for as many messages as the cost has, or the result of {@link RunBudget#previewDivisor}
      */
-    public LineCosts linesAfterEdit(ScenarioPlan plan, Cost earlier, Owners owners) throws InterruptedException {
-        return explaining(new Listener() {}).linesAfterEdit(plan, earlier, owners);
+    public LineCosts linesAfterEdit(ScenarioPlan plan, Cost earlier, int divisor, Owners owners)
+            throws InterruptedException {
+        return explaining(new Listener() {}).linesAfterEdit(plan, earlier, divisor, owners);
     }
 
     /**

@@ -89,9 +89,9 @@ record ExplainingRuns(EngineResources resources, Listener listener) {
         }
     }
 
-    LineCosts linesAfterEdit(ScenarioPlan plan, Cost earlier, Owners owners) throws InterruptedException {
+    LineCosts linesAfterEdit(ScenarioPlan plan, Cost earlier, int divisor, Owners owners) throws InterruptedException {
         try (RunnerFactory runners = resources.runners(listener)) {
-            return new LineMeasurement(runners.byPath(plan, /* wholeRun= */ false), owners).afterEdit(earlier);
+            return new LineMeasurement(runners.byPath(plan, /* wholeRun= */ false), owners).afterEdit(earlier, divisor);
         } catch (LaunchException e) {
             return LineCosts.failed(e.getMessage());
         }

@@ -75,18 +75,19 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
     }
 
     /** See {@link Engine#linesAfterEdit}. A cost whose lines would take minutes gets none. */
-    LineCosts afterEdit(Cost earlier) throws LaunchException, InterruptedException {
+    LineCosts afterEdit(Cost earlier, int divisor) throws LaunchException, InterruptedException {
         Extrapolation whole = Extrapolation.of(earlier);
         if (whole.isFarOver()) {
             return LineCosts.failed("the messages are too expensive");
         }
         List<String> classes = ownCode(earlier.runs());
         SourceMatcher sources = new SourceMatcher(runs.plan().program().classPath());
-        long larger = earlier.runs().upper().n();
-        if (!hasLoop(earlier, larger, whole.deliveries())) {
-            return lines(difference(larger - whole.deliveries(), larger, classes), earlier, classes, sources);
+        long larger = earlier.runs().upper().n() / divisor;
+        long deliveries = whole.deliveries() / divisor;
+        if (!hasLoop(earlier, larger, deliveries)) {
+            return lines(difference(larger - deliveries, larger, classes), earlier, classes, sources);
         }
-        Run run = runs.withOneDate(() -> runs.runByLine(larger, classes, whole.deliveries()));
+        Run run = runs.withOneDate(() -> runs.runByLine(larger, classes, deliveries));
         if (run.activity().laps().isEmpty()) {
             return LineCosts.failed("the message loop is gone");
         }

@@ -1,5 +1,6 @@
 package dev.postage.report.measure;
 
+import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Run;
@@ -39,7 +40,17 @@ public final class RunBudget {
     /** Clearing or copying memory takes no instructions, but time. */
     private static final long BYTES_PER_INSTRUCTION = 8;
 
+    /** A fifth of the usual run is still past the 127 calls after which the JDK compiles a method handle. */
+    private static final int PREVIEW_DIVISOR = 5;
+
     private RunBudget() {}
+
+    /** One in how many of a cost's messages give a first answer. It is 1 unless they take longer than the JVM's start. */
+    public static int previewDivisor(Cost cost) {
+        Extrapolation whole = Extrapolation.of(cost);
+        boolean slow = 2 * effort(whole.steady()) > JVM_START;
+        return slow && whole.deliveries() % PREVIEW_DIVISOR == 0 ? PREVIEW_DIVISOR : 1;
+    }
 
     /** The effort of a finished JVM: its start, and all that it counted on any thread. */
     public static long effort(Run run) {

@@ -30,6 +30,12 @@ record EditedOrders(Path folder) {
                         last = new Object();
                     }
                 }
+
+                static boolean sum(int count) {
+                    int sum = 0;
+                    for (int i = 0; i < count; i++) sum += i;
+                    return sum > 0;
+                }
             }
             """;
 

@@ -56,6 +56,30 @@ final class WatchIT {
         }
     }
 
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void expensiveMessagesGetAPreviewBeforeTheirExactCost() throws Exception {
+        EditedOrders orders = new EditedOrders(folder);
+        orders.build("sum(6_000)");
+        watch = CommandLineProcess.start(folder, EditedOrders.command("count --watch"));
+        try {
+            awaitRounds(1);
+            orders.build("sum(5_000)");
+            awaitRounds(2);
+
+            // each round of the loop has nine instructions
+            assertThat(watch.out())
+                    .containsSubsequence(
+                            "(a preview of 200 messages): ",
+                            "Orders.sum(Orders.java:",
+                            "-9,000 instructions",
+                            "Orders: ",
+                            " -> ");
+        } finally {
+            watch.process().destroy();
+        }
+    }
+
     private void awaitRounds(int count) throws Exception {
         await(() -> watch.err()
                         .lines()
