@@ -19,7 +19,8 @@ public final class PostageLaps {
     /** 0 if no snapshots are wanted. */
     private static long lastMark;
 
-    private static int leader;
+    /** Negative until a candidate has reached the first mark. */
+    private static int leader = -1;
 
     private PostageLaps() {}
 
@@ -37,6 +38,7 @@ public final class PostageLaps {
         long lap = ++LAPS[candidate & (COUNTERS - 1)];
         if (lap == firstMark) {
             leader = candidate;
+            PostageMainLocals.forgetLoop();
             PostagePeak.changesLoop(lap);
             mark(true, lap);
             PostageTree.endWarmUp();
@@ -48,6 +50,15 @@ public final class PostageLaps {
             }
             PostagePeak.begins(PostagePeak.LAP);
         }
+    }
+
+    /**
+     * A method with loops is about to return, and to pass its variables to {@link PostageMainLocals}.
+     *
+     * @param first the candidate of its first loop; those of the others follow
+     */
+    public static void leavesLoops(int first, int loops) {
+        PostageMainLocals.expectLoopLocals(leader >= 0 && ((leader - first) & Short.MAX_VALUE) < loops);
     }
 
     private static void mark(boolean first, long lap) {

@@ -1,9 +1,9 @@
 package dev.postage.agent.boot;
 
 /**
- * Keeps the local variables of {@code main} and the receivers of {@code inside} methods reachable. Without a delivery
- * point, retained memory may be measured at exit, when a service that only they refer to would be gone, along with its
- * leak.
+ * Keeps reachable the local variables of {@code main} and of the method that has the message loop, and the receivers of
+ * {@code inside} methods. Without a delivery point, retained memory may be measured at exit, when a service that only
+ * they refer to would be gone, along with its leak.
  */
 public final class PostageMainLocals {
     private static final int MOST = 256;
@@ -14,7 +14,11 @@ public final class PostageMainLocals {
     /** The same for the objects whose {@code inside} methods were called: the latest of each class. */
     private static Object receivers;
 
+    /** The same for the latest call of another method that has the message loop. */
+    private static Object ofLoop;
+
     private static int next;
+    private static int nextOfLoop = MOST;
 
     private PostageMainLocals() {}
 
@@ -22,6 +26,7 @@ public final class PostageMainLocals {
     public static void begin() {
         kept = new Object[MOST];
         receivers = new Object[MOST];
+        ofLoop = new Object[MOST];
     }
 
     /** Keeps the object, which may be null, in place of an earlier one of its class. */
@@ -43,6 +48,36 @@ public final class PostageMainLocals {
     public static void keepMainLocal(Object value) {
         if (kept instanceof Object[] values) {
             values[next++ & (MOST - 1)] = value;
+        }
+    }
+
+    /** Says whether the variables that follow are those of the method with the message loop. */
+    static void expectLoopLocals(boolean ofMessageLoop) {
+        if (ofMessageLoop) {
+            forgetLoop();
+        }
+        nextOfLoop = ofMessageLoop ? 0 : MOST;
+    }
+
+    static void forgetLoop() {
+        if (ofLoop instanceof Object[] values) {
+            for (int i = 0; i < MOST; i++) {
+                values[i] = null;
+            }
+        }
+    }
+
+    /**
+     * Keeps the value of a variable, if it is expected.
+     *
+     * @param value may be null
+     */
+    public static void keepLoopLocal(Object value) {
+        // read once, because threads may race here
+        int slot = nextOfLoop;
+        if (slot < MOST && ofLoop instanceof Object[] values) {
+            values[slot] = value;
+            nextOfLoop = slot + 1;
         }
     }
 }

@@ -98,7 +98,8 @@ final class ClassRewriter extends ClassVisitor {
             MetricEmitter[] probes = fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0];
             probes = withRepeats(probes, plan);
             MethodVisitor counting = byLine(new CountingMethodVisitor(written, plan, metrics, probes), plan);
-            return MainLocalsVisitor.around(LapVisitor.around(counting, written, plan, scan.context()), written, plan);
+            MethodVisitor keeping = MainLocalsVisitor.around(counting, written, plan, scan.context());
+            return LapVisitor.around(keeping, written, plan, scan.context());
         }
         if (body == Intrinsics.Body.MUTED) {
             return new MutingMethodVisitor(next, CounterCalls.COUNTERS);

@@ -2,6 +2,7 @@ package dev.postage.report.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.agent.counts.LiveMemory;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.Mode;
@@ -105,10 +106,18 @@ final class MessageLoopIT {
     @Test
     void theLastPhaseOfALoopDoesNotStandForTheOthers() throws Exception {
         Cost cost = measure("phases", LineRun.ALWAYS);
-        CallTree tree = engine.tree(plan("phases"), 100, new TreeShape(false, false, false), listener).tree();
+        CallTree tree = engine.tree(plan("phases"), 100, new TreeShape(false, false, false), listener)
+                .tree();
 
         assertThat(cost.lines().lines()).map(line -> line.place().method()).contains("buy", "sell");
         assertThat(tree.calls()).map(call -> call.method().name()).contains("buy", "sell");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"leaking, 400", "summing, 0"})
+    void onlyTheMethodWithTheMessageLoopKeepsItsVariablesAlive(String loop, long retained) throws Exception {
+        assertThat(measure(loop, LineRun.NEVER).figures().steady().extra(LiveMemory.OBJECTS))
+                .isEqualTo(retained);
     }
 
     @Test

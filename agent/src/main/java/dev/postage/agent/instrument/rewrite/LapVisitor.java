@@ -20,6 +20,9 @@ public final class LapVisitor extends MethodVisitor {
     /** The numbers of the loops whose heads have been visited, by offset. */
     private final OffsetIntMap loops = new OffsetIntMap();
 
+    private int firstLoop;
+    private int loopsSoFar;
+
     private LapVisitor(MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, ClassContext context) {
         super(Opcodes.ASM9, counting);
         this.uncounted = uncounted;
@@ -35,7 +38,11 @@ public final class LapVisitor extends MethodVisitor {
      */
     public static MethodVisitor around(
             MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, ClassContext context) {
-        return context.hasMain() && !plan.buffered() ? new LapVisitor(counting, uncounted, plan, context) : counting;
+        return appliesTo(plan, context) ? new LapVisitor(counting, uncounted, plan, context) : counting;
+    }
+
+    static boolean appliesTo(MethodPlan plan, ClassContext context) {
+        return context.hasMain() && !plan.buffered();
     }
 
     @Override
@@ -48,7 +55,11 @@ public final class LapVisitor extends MethodVisitor {
     public void visitLabel(Label label) {
         int offset = OffsetReader.offsetOf(label);
         if (plan.facts().callingLoops.contains(offset)) {
-            loops.put(offset, context.nextLapCandidate());
+            int candidate = context.nextLapCandidate();
+            loops.put(offset, candidate);
+            if (loopsSoFar++ == 0) {
+                firstLoop = candidate;
+            }
         }
         super.visitLabel(label);
     }
@@ -60,6 +71,18 @@ public final class LapVisitor extends MethodVisitor {
             report(loops.get(offset));
         }
         super.visitJumpInsn(opcode, label);
+    }
+
+    @Override
+    public void visitInsn(int opcode) {
+        if (opcode >= Opcodes.IRETURN
+                && opcode <= Opcodes.RETURN
+                && !plan.facts().callingLoops.isEmpty()) {
+            CounterCalls.push(uncounted, firstLoop);
+            CounterCalls.push(uncounted, loopsSoFar);
+            CounterCalls.call(uncounted, LAPS, "leavesLoops", "(II)V");
+        }
+        super.visitInsn(opcode);
     }
 
     /** Stack: unchanged. */

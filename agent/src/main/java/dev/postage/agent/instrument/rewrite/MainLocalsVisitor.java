@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument.rewrite;
 
+import dev.postage.agent.instrument.plan.ClassContext;
 import dev.postage.agent.instrument.plan.MethodPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,7 @@ import net.bytebuddy.jar.asm.Opcodes;
 
 /**
  * Passes the local variables of a {@code main} method to {@code PostageMainLocals} before it returns or calls {@code System.exit}.
+ * So it does for each other method of that class whose loop may be the message loop.
  * The stack map frames tell which variables hold a reference there.
  */
 public final class MainLocalsVisitor extends MethodVisitor {
@@ -16,21 +18,27 @@ public final class MainLocalsVisitor extends MethodVisitor {
 
     private final MethodVisitor uncounted;
     private final boolean[] references;
+    private final boolean inMain;
 
     /** Objects created since the last frame, or listed in it, whose constructors have not been called. */
     private int uninitialised;
 
     /** @param uncounted the visitor that {@code counting} writes to */
-    private MainLocalsVisitor(MethodVisitor counting, MethodVisitor uncounted, int maxLocals) {
+    private MainLocalsVisitor(MethodVisitor counting, MethodVisitor uncounted, int maxLocals, boolean inMain) {
         super(Opcodes.ASM9, counting);
         this.uncounted = uncounted;
         this.references = new boolean[maxLocals];
+        this.inMain = inMain;
     }
 
-    /** Returns {@code counting}, wrapped if the method is one that can start a program. */
-    public static MethodVisitor around(MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan) {
-        return isMain(plan.name(), plan.descriptor()) && plan.framed()
-                ? new MainLocalsVisitor(counting, uncounted, plan.facts().maxLocals)
+    /** Returns {@code counting}, wrapped if the method can start a program or have its message loop. */
+    public static MethodVisitor around(
+            MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, ClassContext context) {
+        boolean inMain = isMain(plan.name(), plan.descriptor());
+        boolean hasLoop = LapVisitor.appliesTo(plan, context)
+                && !plan.facts().callingLoops.isEmpty();
+        return (inMain || hasLoop) && plan.framed()
+                ? new MainLocalsVisitor(counting, uncounted, plan.facts().maxLocals, inMain)
                 : counting;
     }
 
@@ -97,7 +105,7 @@ public final class MainLocalsVisitor extends MethodVisitor {
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
         if (name.equals("<init>")) {
             uninitialised--;
-        } else if (name.equals("exit") && owner.equals("java/lang/System")) {
+        } else if (inMain && name.equals("exit") && owner.equals("java/lang/System")) {
             keepLocals();
         }
         super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
@@ -105,13 +113,14 @@ public final class MainLocalsVisitor extends MethodVisitor {
 
     @Override
     public void visitInsn(int opcode) {
-        if (opcode == Opcodes.RETURN) {
+        if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
             keepLocals();
         }
         super.visitInsn(opcode);
     }
 
     private void keepLocals() {
+
         for (int variable = 0; variable < references.length; variable++) {
             if (references[variable]) {
                 uncounted.visitVarInsn(Opcodes.ALOAD, variable);
@@ -122,6 +131,7 @@ public final class MainLocalsVisitor extends MethodVisitor {
 
     /** Stack: ..., value -> ... */
     private void keep() {
-        uncounted.visitMethodInsn(Opcodes.INVOKESTATIC, KEEPER, "keepMainLocal", "(Ljava/lang/Object;)V", false);
+        String keeper = inMain ? "keepMainLocal" : "keepLoopLocal";
+        uncounted.visitMethodInsn(Opcodes.INVOKESTATIC, KEEPER, keeper, "(Ljava/lang/Object;)V", false);
     }
 }

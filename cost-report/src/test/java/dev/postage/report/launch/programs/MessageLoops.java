@@ -31,11 +31,28 @@ public final class MessageLoops {
             case "stream" -> IntStream.range(0, messages).forEach(i -> write(i < WARM_UP ? 9 : 3));
             case "late" -> IntStream.range(0, messages).forEach(i -> write(i < WARM_UP || i == 190 ? 9 : 3));
             case "prepared" -> prepared(messages);
+            case "leaking" -> LAST.append(collect(messages));
+            case "summing" -> {
+                for (int i = 0; i < messages; i++) {
+                    write(3);
+                }
+                LAST.append(collect(10 + messages / 4));
+            }
             case "phases" -> IntStream.range(0, messages).forEach(i -> Phases.ALL[2 * i / messages].run());
-case "hashing" -> takeHashCodes(messages);
+            case "hashing" -> takeHashCodes(messages);
             case "forwards", "backwards" -> lookForClasses(arguments[0].equals("forwards"));
             default -> throw new IllegalArgumentException(arguments[0]);
         }
+    }
+
+    /** Only a local variable holds the arrays. */
+    private static long collect(int arrays) {
+        Object[] chain = null;
+        for (int i = 0; i < arrays; i++) {
+            chain = new Object[] {chain, new int[0], new int[0], new int[0]};
+            LAST.setLength(0);
+        }
+        return chain == null ? 0 : chain.length;
     }
 
     /** Two kinds of messages that cost the same, and that the agent cannot take for laps. */
