@@ -7,6 +7,10 @@ import java.lang.reflect.Method;
 /**
  * The agent's entry point. This is the only class compiled for Java 8, so that an older JVM can load it and print a
  * helpful error. It reaches the rest of the agent by reflection.
+ *
+ * <p>The agent cannot run under a security manager that denies its jar {@code AllPermission}, without the module
+ * {@code jdk.management}, with a system class loader that ignores the jars that the JVM appends, or in a JVM that
+ * creates a class data archive or an AOT cache. The JVM ignores an existing AOT cache.
  */
 public final class CostAgent {
     private static final int OLDEST = 17;

@@ -14,7 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import jdk.internal.misc.VM;
 
-/** Instruments the classes that the JVM has loaded before the agent starts. */
+/**
+ * Instruments the classes that the JVM has loaded before the agent starts.
+ *
+ * <p>The method handle code and the lambdas that the JVM created before the agent started are generated again, so that
+ * they are counted too.
+ */
 final class LoadedClasses {
 
     private LoadedClasses() {}

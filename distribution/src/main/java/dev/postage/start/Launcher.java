@@ -24,6 +24,10 @@ import java.util.zip.ZipEntry;
  * their classes, which do not end with {@code .class}.
  *
  * <p>Compiled for Java 8, so that an older JVM can load it and say what is wrong.
+ *
+ * <p>It uses no class data archive. One would save about a tenth of a trivial command's processor time, but it needs
+ * an unpacked copy of this jar, creating it costs more than one use saves, and a build server would create it for
+ * every job.
  */
 public final class Launcher extends ClassLoader {
     /** Names the libraries' jars in the order of a class path, with a {@code :} between two; each is a folder here. */

@@ -8,6 +8,8 @@ import jdk.internal.vm.annotation.DontInline;
  * A Bloom filter of addresses, which shows without a hash code that an object is not in a list. Addresses hold for one
  * <i>epoch</i>, from one garbage collection to the next, after which the owner adds its objects again. Only one thread
  * at a time may add; any may ask.
+ *
+ * <p>It is not used with ZGC and Shenandoah, which move objects at any time.
  */
 public final class PostageAddresses {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();

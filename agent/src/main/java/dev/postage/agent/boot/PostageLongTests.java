@@ -8,6 +8,9 @@ import jdk.internal.vm.annotation.DontInline;
  * totals stay exact, and still show which methods it ran, but they then include its scaffolding.
  *
  * <p>The meter's work is counted and not timed, so that a test loses it in every run or in none.
+ *
+ * <p>Its totals and its list of methods are kept because a change can affect a test without running in it, and because
+ * nobody knows which change a cached base will have to serve.
  */
 public final class PostageLongTests {
     /** Going into scaffolding or out of it takes about as long as this many calls. */

@@ -21,6 +21,9 @@ import jdk.internal.vm.annotation.DontInline;
  *       exception of the meter's own would skip the callback that ends the test. So no call may come between the
  *       updates of {@link #top} and of a row's {@link #DEPTH}, by which {@code leave} knows that it will find a frame.
  * </ol>
+ *
+ * <p>With {@code methods=FILE}, each call in the listed source files is totalled too. With {@code methods=lines} every
+ * call is, and its total leaves out the project's code below it, so that the lines add up.
  */
 public final class PostageMethodMeter extends PostageMethodRows {
     // A frame is the offset of its row, followed by these flags.

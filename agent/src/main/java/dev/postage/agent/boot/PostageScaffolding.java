@@ -6,6 +6,8 @@ import jdk.internal.vm.annotation.DontInline;
  * Keeps apart the work that production never does: test code, mocks and the test runner. The innermost frame of the
  * thread's {@link PostageMethodMeter} says whose work it is, and the thread swaps its counters when that changes.
  * Methods are identified as in {@link PostageMethodCosts}, which also ends the frames of test code.
+ *
+ * <p>The counts file also has each row's whole cost, for fixed limits and for baselines that include the scaffolding.
  */
 public final class PostageScaffolding {
     static final int FRAME = PostageMethodMeter.NOT_MAIN | PostageMethodMeter.SCAFFOLDING;

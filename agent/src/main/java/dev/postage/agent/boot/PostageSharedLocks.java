@@ -10,6 +10,9 @@ import jdk.internal.vm.annotation.DontInline;
  * instructions, {@code slot} that of {@code locks.shared}, and the next one that of {@code locks.instructions}.
  * {@code readSlot} is that of {@code locks.read}; a call that asks for a read stamp passes it as {@code slot} too.
  * {@code pending} is the unsigned number of instructions that they have run but not yet added there.
+ *
+ * <p>Different locks are counted rather than acquisitions, because splitting a critical section in two is an
+ * improvement, and because a new lock must not disappear among hundreds of acquisitions of an old one.
  */
 public final class PostageSharedLocks {
     /** The {@code readSlot} of a monitor, or of a lock that was not acquired. */

@@ -1,6 +1,11 @@
 package dev.postage.agent.cache;
 
-/** Garbage that stands in for the garbage of instrumenting, so that a JVM collects at the same points with and without a cache. */
+/**
+ * Garbage that stands in for the garbage of instrumenting, so that a JVM collects at the same points with and without
+ * a cache.
+ *
+ * <p>A collection matters because it clears weak references, which changes what the program does next.
+ */
 final class Ballast {
     /** Small, so that little of a thread's allocation buffer is left unused. */
     private static final int PIECE_BYTES = 1 << 10;

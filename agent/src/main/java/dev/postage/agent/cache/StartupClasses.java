@@ -18,6 +18,9 @@ import jdk.internal.misc.VM;
 /**
  * The classes of {@code java.base} that this JVM has loaded from a jar of {@link StartupJarWriter}. They were instrumented ahead of
  * time, so the agent only has to switch them on. Retransforming them would take longer than all the rest of its start. Thread-safe.
+ *
+ * <p>The jar is passed with {@code --patch-module}. A JVM that the user starts, or one with another agent or unusual
+ * options, retransforms these classes instead.
  */
 public final class StartupClasses {
     static final long MAGIC = 0x504f535453544152L;

@@ -6,6 +6,9 @@ import java.util.Optional;
 /**
  * The code that the tests and listeners of one JVM ran, and which part of their cost was one-time work.
  *
+ * <p>The class files are the project's originals, so that the reporting JVM can compute digests without another
+ * agent's probes.
+ *
  * @param classFiles the project's classes that were loaded, each with all classes nested in its top-level class
  * @param units the project's methods and the libraries that a test or listener ran
  * @param points one element for each of {@link RawCounts#points()}, in the same order

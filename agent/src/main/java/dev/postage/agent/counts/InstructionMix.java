@@ -4,6 +4,8 @@ package dev.postage.agent.counts;
  * What kinds of instructions a method executes, as estimated from its bytecode. The agent counts only a method's total, so the
  * estimate of time divides that total by these shares.
  *
+ * <p>Counting each kind separately would slow down every method.
+ *
  * @param bits six bits for the share of each {@link Kind}, lowest first, and then three for the {@link Shape}
  */
 @SuppressWarnings("EnumOrdinal") // the order of both enums is part of the file format

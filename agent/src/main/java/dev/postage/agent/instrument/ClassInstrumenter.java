@@ -39,7 +39,12 @@ import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.TypePath;
 import net.bytebuddy.jar.asm.TypeReference;
 
-/** Adds counting code to a class file. Thread-safe. */
+/**
+ * Adds counting code to a class file. Thread-safe.
+ *
+ * <p>Instrumenting can make the JVM accept a corrupted class, because ASM drops the parts that it does not read. A
+ * method with unbalanced monitors, which no compiler generates, is not counted exactly.
+ */
 public final class ClassInstrumenter {
     private static final int VERSION = 6;
 

@@ -5,6 +5,9 @@
  * <p>To support another library, implement {@code Library}, add the class to {@code Libraries.ALL}, and give {@code
  * LibrariesTest} the library's jar. Libraries are recognised by name, because the agent can't load their classes.
  *
+ * <p>Libraries that only affect a metric are listed in {@code NativeIo}, {@code SqlClients}, {@code HttpClients},
+ * {@code JniLibraries}, {@code EventLoops} and {@code SerialExecutors}.
+ *
  * <p>May import: the JDK and ASM.
  */
 package dev.postage.agent.library;

@@ -21,6 +21,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The difference of a run of 2n and a run of n units equals, to the last instruction, block and byte, what the VM itself
  * reports of units n + 1 to 2n; in the interpreter and compiled.
+ *
+ * <p>The independent count skips only {@code Class.hashCode}, which the agent replaces. Four discrepancies are known.
+ * JVMTI reports no bytecode while the JVM links a call, so an exception thrown then, as in a call on null, takes 47
+ * instructions that only the agent counts. Creating a virtual thread runs a class that changes the current thread, so
+ * 78 instructions, 2 objects and 72 bytes are not counted. JVM-wide tables also contain the agent's entries, and a
+ * lookup that passes one differs by eleven instructions. The JVM generates methods for a program's {@code jdk.jfr}
+ * events, which makes a difference of one or two instructions per call.
  */
 @Tag("each-jdk")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

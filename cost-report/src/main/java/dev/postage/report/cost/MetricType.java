@@ -5,6 +5,9 @@ import java.util.Optional;
 /**
  * The registry of everything that Postage can count. A new entry here is all that limits, baselines, JSON, reports and flame
  * graphs need to know about a new metric. Its default limits, if it has any, belong in {@link LimitProfile}.
+ *
+ * <p>If nearly every program has some of a new metric, add it to {@code MetricWords.LOW_LEVEL}, so that reports list
+ * it last. If a large amount deserves a mention in a brief report, give it a threshold in {@code NotableMetrics}.
  */
 public enum MetricType {
     /** Bytecode instructions executed. */

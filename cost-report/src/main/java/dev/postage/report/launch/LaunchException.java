@@ -4,7 +4,12 @@ import dev.postage.report.runs.FailureKind;
 import java.io.Serial;
 import java.util.List;
 
-/** A program could not be started, failed, or timed out. The message names the program and says what to do next. */
+/**
+ * A program could not be started, failed, or timed out. The message names the program and says what to do next.
+ *
+ * <p>A failed program's output may hold secrets, so it is kept in the last lines, which only the terminal shows, and
+ * never goes into the message.
+ */
 public final class LaunchException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;

@@ -10,7 +10,13 @@ import dev.postage.report.runs.Run;
 import java.util.List;
 import java.util.Optional;
 
-/** Applies the {@link RunBudget} to benchmarks. An operation may take a nanosecond or a second, so each has its own N, which a baseline keeps. */
+/**
+ * Applies the {@link RunBudget} to benchmarks. An operation may take a nanosecond or a second, so each has its own N,
+ * which a baseline keeps.
+ *
+ * <p>Unlike tests, benchmarks never share a JVM. One of their own starts quickly, and a shared one could not confirm
+ * the benchmarks that a change has reached.
+ */
 final class BenchmarkRuns {
     private static final long MOST = 1_000;
 

@@ -5,7 +5,6 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
-import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Run;
 import java.util.List;
 import java.util.Optional;

@@ -12,6 +12,11 @@ import java.util.stream.Stream;
  * What a comparison of commits has found in the code, beside its rows of tests and scenarios. Accepting, merging, the
  * exit code and the formats all take the findings as one list. Jackson would write a method whose name starts with
  * {@code is} or {@code get} into the JSON, so none here does.
+ *
+ * <p>To add a kind, write a record and add it to {@code permits} and to {@code Visitor}. The compiler then asks for a
+ * rank in {@code Differences}, a list in {@code StoredDifferences}, which the JSON schema needs too, and a view in
+ * {@code FindingView.of}. Add a failing example to {@code FindingTest}, and pass what you find to {@code
+ * Findings.addAll}.
  */
 public sealed interface Finding permits HotMethod, QueryFinding, ChangedMethod {
     /** One function for each kind, so that a new kind does not compile until every visitor handles it. */

@@ -14,7 +14,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The totals of threads that have ended, merged by thread name. Thread-safe. */
+/**
+ * The totals of threads that have ended, merged by thread name. Thread-safe.
+ *
+ * <p>For a virtual thread, the bytes that the JVM allocates itself are unknown, because the JVM charges them to the
+ * carrier.
+ */
 public final class EndedThreads {
     private static final int MOST_NAMES = 10_000;
     private static final int NAMES_IN_SERVICE = 20;

@@ -21,6 +21,10 @@ import net.bytebuddy.jar.asm.Type;
  *
  * <p>Until the switch is set, the JVM runs the original code at nearly full speed and needs no counters. Setting it has the effect of a
  * retransformation: running methods finish as they began, and the instrumented code links its own lambdas and method handles.
+ *
+ * <p>Retransforming the classes that load before the agent would be much slower. Starting with only the instrumented
+ * bodies would slow down the JVM's own start, need counters from its first instruction, and leave its early lambdas
+ * linked to uncounted code.
  */
 public final class SwitchedClass {
     private static final byte METHOD_TAG = 10;

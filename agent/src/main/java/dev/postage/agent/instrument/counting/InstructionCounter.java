@@ -6,7 +6,14 @@ import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Counts the instructions of one method as they are copied, and emits the code that adds them up at run time. */
+/**
+ * Counts the instructions of one method as they are copied, and emits the code that adds them up at run time.
+ *
+ * <p>A method counts in a local variable, which is brought up to date before each instruction that can throw. The
+ * variable is added to the thread's counters when the method returns or throws, at the head of each loop that makes a
+ * call, and before each call and monitor, where the JVM may exit or the thread may wait for ever. {@code MethodPlan}
+ * has the exceptions.
+ */
 public final class InstructionCounter {
     /** A loop without calls holds back fewer instructions than this, and one more iteration, from snapshots. */
     private static final int LOOP_BATCH = 1 << 10;

@@ -11,6 +11,8 @@ import net.bytebuddy.jar.asm.ClassReader;
  * <p>It runs inside the measured JVM on any thread. It must not use lambdas or load classes of the JDK that the agent does not
  * load anyway. Its constructor must initialise all classes that it needs for instrumenting: doing that later would use up the
  * program's identity hash codes, but only in a JVM that misses the class cache.
+ *
+ * <p>List the internal methods of the JDK that a probe relies on in the resource {@code probed-methods.txt}.
  */
 public interface Probe {
     /**

@@ -7,6 +7,10 @@ import java.util.Set;
  * {@code CountingUnit.OUTSIDE_INTRINSICS}. A replaced method no longer runs its bytecode, so neither it nor its callees
  * may be counted while it is still interpreted. The objects that it returns are counted at the call site, by
  * {@code IntrinsicCall}.
+ *
+ * <p>Boxing and string builders are counted in full, although the JIT compiler may remove them. Counts in this unit
+ * can still depend on the compiler for implicit exceptions, AES-GCM and the Vector API. An array that an intrinsic
+ * returns to a method handle is not counted.
  */
 public final class Intrinsics {
     private static final String CANDIDATE = "Ljdk/internal/vm/annotation/IntrinsicCandidate;";

@@ -10,6 +10,10 @@ import java.util.Optional;
  * <p>The baseline stores only the {@linkplain #publicDigest public digest}, and an outdated one only costs time. A test
  * with settings can therefore pass in a shared JVM only through the cache of the same machine.
  *
+ * <p>The inputs come from the class files, because a shared JVM does not show which initialisers a test would have run
+ * on its own. A digest of the whole class path would be simpler, but would differ between build tools and after every
+ * commit.
+ *
  * @param files a digest of its classes, libraries and resources, which does not depend on where they are
  * @param settings the properties, environment variables and agents that it may use, with their values; empty if there are none
  */

@@ -27,10 +27,12 @@ record MergeBaseChoice(Optional<String> revision, BuildEvent event, boolean onSe
         } else {
             base = history.defaultMergeBase(event.defaultBranch());
         }
-        // a branch with commits of its own is checked as a whole, or a second push would hide the first one's regression
+        // a branch with commits of its own is checked as a whole, or a second push would hide the first one's
+        // regression
         if (mayBePush() && !history.hasCommitsBeyond(base.hash())) {
-            Optional<String> before =
-                    event.beforePush().isEmpty() ? Optional.empty() : history.findMergeBase(event.beforePush().get());
+            Optional<String> before = event.beforePush().isEmpty()
+                    ? Optional.empty()
+                    : history.findMergeBase(event.beforePush().get());
             if (before.isPresent()) {
                 return beforePush(before.get(), base);
             }

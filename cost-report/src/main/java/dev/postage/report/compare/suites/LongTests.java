@@ -97,7 +97,10 @@ public record LongTests(boolean recountsBase, boolean recountsWorkingTree, List<
                 return false;
             }
             // a fall counts too, because cheaper scaffolding could hide growth in the main code
-change = change.plus(whole.own(phase).retaining(measured).minus(before.get().own()).map(Math::abs));
+            change = change.plus(whole.own(phase)
+                    .retaining(measured)
+                    .minus(before.get().own())
+                    .map(Math::abs));
         }
         Counts tolerated = ofMainCode(test, reach).map(total -> (long) (total * TOLERATED_CHANGE));
         return !change.minus(tolerated).any(excess -> excess > 0);

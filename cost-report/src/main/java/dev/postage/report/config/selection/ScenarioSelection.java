@@ -71,7 +71,8 @@ public record ScenarioSelection(Configuration configuration, List<ConfiguredScen
     /** Whether one of the scenarios has a limit. */
     public boolean hasLimits() {
         return scenarios.stream()
-                .anyMatch(each -> !each.limits().isEmpty() || !each.endpointLimits().isEmpty());
+                .anyMatch(each ->
+                        !each.limits().isEmpty() || !each.endpointLimits().isEmpty());
     }
 
     /** Whether one of the scenarios has a limit that needs a baseline. */

@@ -10,6 +10,9 @@ import java.util.Optional;
  * How one metric grows with the size of a message. A few sizes cannot always tell neighbouring classes apart, so the
  * formula has the most likely class, and two bounds enclose it.
  *
+ * <p>A metric's class is the worst that any of its methods proves. The bounds keep a doubtful change of class from
+ * failing a build.
+ *
  * @param metric its label
  * @param points what was measured, by ascending size
  * @param formula empty if the counts fit no class

@@ -60,7 +60,8 @@ public final class BenchmarkSuite {
             String withoutValues = arguments.stream()
                     .map(argument -> argument.replaceFirst("(?s)=.+", "=" + Redaction.HIDDEN))
                     .collect(Collectors.joining(" "));
-            throw new IllegalArgumentException("no benchmark matches '" + withoutValues + "'. To list the benchmarks, run JMH with -l");
+            throw new IllegalArgumentException(
+                    "no benchmark matches '" + withoutValues + "'. To list the benchmarks, run JMH with -l");
         }
         if (!command.sizes().isEmpty() && found.stream().noneMatch(BenchmarkSuite::takesSize)) {
             throw new IllegalArgumentException("no benchmark has the @Param that gets {size}. Check its name after -p");

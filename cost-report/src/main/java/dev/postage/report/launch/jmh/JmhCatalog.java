@@ -124,7 +124,8 @@ final class JmhCatalog {
                 (Integer) setting(entry, "getThreads").orElse(1),
                 IntStream.of((int[]) get(entry, "getThreadGroups")).sum());
         String name = (String) get(entry, "getUsername");
-        return new Benchmark(name, className(entry), parameters(entry), declaredValues(entry), batch, threads, jvmOptions);
+        return new Benchmark(
+                name, className(entry), parameters(entry), declaredValues(entry), batch, threads, jvmOptions);
     }
 
     private static Set<String> declaredValues(Object entry) throws ReflectiveOperationException {

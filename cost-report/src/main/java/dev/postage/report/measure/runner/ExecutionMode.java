@@ -12,6 +12,9 @@ import java.util.TreeMap;
 
 /**
  * Derives the execution mode and the unit of the counts from what the JVM reported about its compiler and intrinsics.
+ *
+ * <p>If the JVM had a file of compiler commands or directives, any intrinsic may have been on, so its counts are not
+ * trusted.
  */
 final class ExecutionMode {
     private static final String VERSION = "java.runtime.version";

@@ -12,6 +12,9 @@ import one.jfr.event.Event;
 
 /**
  * Reads a JFR file, as the Flight Recorder and async-profiler write it, after checking that its chunks are complete.
+ *
+ * <p>It uses {@code jfr-converter}, async-profiler's own reader, so that both profilers share one code path. That
+ * reader does not validate a damaged file.
  */
 record Recording(Path file) {
     private static final int SIGNATURE = 0x464c5200;
