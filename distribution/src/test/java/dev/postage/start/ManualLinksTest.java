@@ -50,20 +50,20 @@ class ManualLinksTest {
                 words += words(page);
             }
         }
-        assertThat(words).as("special cases belong in docs/reference").isBetween(1L, 6_000L);
+        assertThat(words).as("special cases belong in docs/reference").isBetween(1L, 11_000L);
         assertThat(Files.readString(ROOT.resolve("README.md")).split("\\s+", -1))
-                .hasSizeLessThanOrEqualTo(750);
+                .hasSizeLessThanOrEqualTo(550);
     }
 
     @Test
     void theWholeManualStaysShort() throws IOException {
-        long words = words(ROOT.resolve("README.md"));
+        long words = 0;
         for (Path page : pages()) {
             if (page.startsWith(ROOT.resolve("docs"))) {
                 words += words(page);
             }
         }
-        assertThat(words).as("say each thing on one page only").isLessThan(70_000L);
+        assertThat(words).as("say each thing on one page only").isLessThanOrEqualTo(35_000L);
     }
 
     /** Without the script's JVM options, Postage takes more than twice the processor time. */

@@ -194,7 +194,8 @@ final class ReferenceTablesTest {
     private record OptionRow(String name, String syntax, String meaning) {
         static OptionRow of(String command, OptionSpec option) {
             String name = option.longestName();
-            String names = String.join(", ", option.names()) + (option.negatable() ? ", --no-" + name.substring(2) : "");
+            String names =
+                    String.join(", ", option.names()) + (option.negatable() ? ", --no-" + name.substring(2) : "");
             String value = (" " + option.paramLabel()).repeat(option.arity().max());
             String repeats = option.isMultiValue() && option.arity().max() == 1 ? "..." : "";
             String meaning = EXPLAINED_ELSEWHERE.getOrDefault(

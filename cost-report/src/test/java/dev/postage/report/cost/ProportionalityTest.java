@@ -1,16 +1,15 @@
 package dev.postage.report.cost;
 
-import dev.postage.report.runs.Tally;
 import static dev.postage.report.sample.Samples.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.Snapshot;
-import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Laps;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.Tally;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.SampleProgram;
 import java.util.List;

@@ -1,25 +1,30 @@
 package com.acme.orders;
 
-import java.time.LocalDate;
-import java.time.format.DateTimeFormatter;
+import com.google.gson.Gson;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
-/** Confirms as many orders as its argument says. */
+/** Confirms orders that arrive as JSON. */
 public final class Orders {
+    private static final Logger LOG = Logger.getLogger("orders");
+    private static final Gson GSON = new Gson();
+
+    record Order(String sku, int quantity, String coupon) {}
+
+    /** Handles as many orders as its argument says. */
     public static void main(String[] args) {
-        int orders = Integer.parseInt(args[0]);
-        long characters = 0;
-        for (int i = 0; i < orders; i++) {
-            characters += confirm("TEA-1042", "WELCOME", LocalDate.of(2025, 3, 14)).length();
+        int messages = Integer.parseInt(args[0]);
+        for (int i = 0; i < messages; i++) {
+            handle("{\"sku\": \"TEA-1042\", \"quantity\": " + (1 + i % 5) + ", \"coupon\": \"WELCOME\"}");
         }
-        System.out.println("Wrote " + characters + " characters");
     }
 
-    static String confirm(String sku, String coupon, LocalDate delivery) {
-        if (!Rules.isSku(sku)) {
+    static String handle(String json) {
+        Order order = GSON.fromJson(json, Order.class);
+        if (!Rules.isSku(order.sku())) {
+            LOG.log(Level.FINE, "Unknown product {0}", order.sku());
             return "Unknown product";
         }
-        DateTimeFormatter format = DateTimeFormatter.ofPattern("dd.MM.yyyy");
-        String date = delivery.format(format);
-        return sku + " is due " + date + ", " + Rules.discount(coupon) + " % off";
+        return order.quantity() + " of " + order.sku() + ", " + Rules.discount(order.coupon()) + " % off";
     }
 }

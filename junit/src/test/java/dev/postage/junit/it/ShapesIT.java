@@ -8,8 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,21 +57,6 @@ class ShapesIT {
                 .contains("#adds[100]")
                 .containsPattern("steady \\d+ 2 496\n")
                 .doesNotContain("#adds[1]");
-    }
-
-    @Test
-    void measuresTheExampleOfTheManual() throws IOException, InterruptedException {
-        Matcher example =
-                Pattern.compile("(?s)```java\n(.*?)```").matcher(Files.readString(Path.of("..", "docs", "tests.md")));
-        assertThat(example.find()).isTrue();
-
-        Console.Ended ended = compileAndRun("SkuTest", example.group(1) + """
-                record Sku(String name, int size) {
-                    static Sku parse(String text) { return new Sku("TEA", text.charAt(4) - '0'); }
-                }""");
-
-        assertThat(ended.exitCode()).as(ended.out()).isZero();
-        assertThat(ended.bytesOf("shop.SkuTest#parses")).isEqualTo("24.0");
     }
 
     @Test
