@@ -1,6 +1,7 @@
 package dev.postage.codec.amqp.cli;
 
 import dev.postage.codec.amqp.Scan;
+import dev.postage.codec.amqp.type.AmqpType;
 import dev.postage.codec.amqp.wire.Cursor;
 import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.bytes.Octets;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** What one side of a connection has sent, as JSON: protocol headers, frames, and the messages in those. */
 final class CaptureJson {
@@ -22,6 +24,9 @@ final class CaptureJson {
     private static final int MAGIC = 0x414d5150;
 
     private static final int HEADER_LENGTH = 8;
+
+    /** According to RFC 4422. */
+    private static final Pattern MECHANISM = Pattern.compile("[A-Z0-9_-]{1,20}");
 
     /** By the four octets after the letters. */
     private static final Map<Integer, String> PROTOCOLS = Map.of(
@@ -135,13 +140,29 @@ final class CaptureJson {
             if (cursor.isNull()) {
                 continue;
             }
-            if (Performative.isSecret(name)) {
+            if (frame.isSasl() && !isHarmless(name, cursor)) {
                 fields.put(name, new JsonString("***"));
             } else {
                 fields.put(name, cursor.isCompound() ? values.typed(cursor) : values.plain(cursor));
             }
         }
         return new JsonObject(fields);
+    }
+
+    /** Damage can move a password into any field of a SASL frame, so a field is only shown if it has the expected form. */
+    private boolean isHarmless(String field, Cursor value) throws CodecException {
+        return switch (field) {
+            case "sasl-server-mechanisms" -> value.type() == AmqpType.ARRAY || isMechanism(value);
+            case "mechanism" -> isMechanism(value);
+            case "code" -> value.type() == AmqpType.UBYTE;
+            default -> false;
+        };
+    }
+
+    private boolean isMechanism(Cursor value) throws CodecException {
+        return value.type() == AmqpType.SYMBOL
+                && values.plain(value) instanceof JsonString name
+                && MECHANISM.matcher(name.value()).matches();
     }
 
     /** The last transfer of a message gets the whole of it, with offsets that count from its start. */

@@ -40,7 +40,7 @@ record Frame(Octets in, int start, int body, int end) {
     static Frame at(Octets in, int start) throws CodecException {
         int left = in.length() - start;
         long size = left < HEAD ? HEAD : in.u32(start);
-        if (size > left || in.u8(start + WORD) < 2 || size < WORD * in.u8(start + WORD)) {
+        if (size > left || in.u8(start + WORD) < 2 || size < (long) WORD * in.u8(start + WORD)) {
             throw new CodecException(start, "a whole frame", left + " bytes of a frame of size " + size);
         }
         return new Frame(in, start, start + WORD * in.u8(start + WORD), start + (int) size);
@@ -48,6 +48,11 @@ record Frame(Octets in, int start, int body, int end) {
 
     int channel() {
         return in.u16(start + CHANNEL);
+    }
+
+    /** Whether its type or its performative is one of SASL. In a damaged frame, they may disagree. */
+    boolean isSasl() throws CodecException {
+        return in.u8(start + TYPE) == SASL || performative().isSasl();
     }
 
     boolean isHeartbeat() {

@@ -39,9 +39,6 @@ enum Performative {
     SASL_RESPONSE(0x43, "response"),
     SASL_OUTCOME(0x44, "code additional-data");
 
-    /** The fields that carry a password, a token, or what it takes to guess one. */
-    private static final List<String> SECRET = List.of("initial-response", "challenge", "response", "additional-data");
-
     private final long code;
     private final String fields;
 
@@ -72,7 +69,7 @@ enum Performative {
         return List.of(fields.split(" "));
     }
 
-    static boolean isSecret(String field) {
-        return SECRET.contains(field);
+    boolean isSasl() {
+        return code >= SASL_MECHANISMS.code;
     }
 }

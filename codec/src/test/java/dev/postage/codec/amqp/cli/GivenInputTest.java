@@ -125,6 +125,21 @@ class GivenInputTest {
         assertThat(code).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "without a mechanism, 02010000005341c00b01a008006164610070773f",
+        "with a mechanism that runs into the response, 02010000005341c01201a30f504c41494ea008006164610070773f",
+        "with the descriptor of open, 02010000005310c01202a305504c41494ea008006164610070773f"
+    })
+    void hidesThePasswordOfADamagedFrame(String damage, String sasl) {
+        String capture = "414d515003010000" + frame(sasl, "");
+
+        assertThat(runLines(capture, "inspect", "--hex-lines"))
+                .as(damage)
+                .contains("***")
+                .doesNotContain("7077", "pw?");
+    }
+
     @Test
     void putsInterleavedMessagesOfACaptureTogether() {
         String onOtherChannel = frame(TRANSFER.replaceFirst("0001", "0002"), MESSAGE.replace("a1016d", "a1016e"));
