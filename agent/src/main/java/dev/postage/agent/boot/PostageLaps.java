@@ -19,8 +19,7 @@ public final class PostageLaps {
     /** 0 if no snapshots are wanted. */
     private static long lastMark;
 
-    /** Negative until a candidate has reached the first mark. */
-    private static int leader = -1;
+    private static int leader;
 
     private PostageLaps() {}
 
@@ -36,9 +35,9 @@ public final class PostageLaps {
             return;
         }
         long lap = ++LAPS[candidate & (COUNTERS - 1)];
+        PostageMainLocals.expectLoopLocals(lap == lastMark && candidate == leader);
         if (lap == firstMark) {
             leader = candidate;
-            PostageMainLocals.forgetLoop();
             PostagePeak.changesLoop(lap);
             mark(true, lap);
             PostageTree.endWarmUp();
@@ -52,16 +51,11 @@ public final class PostageLaps {
         }
     }
 
-    /**
-     * A method with loops is about to return, and to pass its variables to {@link PostageMainLocals}.
-     *
-     * @param first the candidate of its first loop; those of the others follow
-     */
-    public static void leavesLoops(int first, int loops) {
-        PostageMainLocals.expectLoopLocals(leader >= 0 && ((leader - first) & Short.MAX_VALUE) < loops);
-    }
-
     private static void mark(boolean first, long lap) {
+        // a snapshot in the middle of a message would count towards its peak
+        if (PostagePeak.isMeasuring()) {
+            return;
+        }
         // the agent itself may be running a class of the JDK that has a main method
         if (PostageInside.here().primaryCounters != null) {
             return;

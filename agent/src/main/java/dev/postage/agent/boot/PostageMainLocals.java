@@ -1,7 +1,7 @@
 package dev.postage.agent.boot;
 
 /**
- * Keeps reachable the local variables of {@code main} and of the method that has the message loop, and the receivers of
+ * Keeps reachable the local variables of {@code main} and of the message loop, and the receivers of
  * {@code inside} methods. Without a delivery point, retained memory may be measured at exit, when a service that only
  * they refer to would be gone, along with its leak.
  */
@@ -14,7 +14,7 @@ public final class PostageMainLocals {
     /** The same for the objects whose {@code inside} methods were called: the latest of each class. */
     private static Object receivers;
 
-    /** The same for the latest call of another method that has the message loop. */
+    /** The same for the variables that are in scope at the head of the message loop. */
     private static Object ofLoop;
 
     private static int next;
@@ -51,19 +51,14 @@ public final class PostageMainLocals {
         }
     }
 
-    /** Says whether the variables that follow are those of the method with the message loop. */
+    /** Says whether the variables that follow are those of the message loop. They replace those of an earlier guess. */
     static void expectLoopLocals(boolean ofMessageLoop) {
-        if (ofMessageLoop) {
-            forgetLoop();
-        }
-        nextOfLoop = ofMessageLoop ? 0 : MOST;
-    }
-
-    static void forgetLoop() {
-        if (ofLoop instanceof Object[] values) {
+        nextOfLoop = MOST;
+        if (ofMessageLoop && ofLoop instanceof Object[] values) {
             for (int i = 0; i < MOST; i++) {
                 values[i] = null;
             }
+            nextOfLoop = 0;
         }
     }
 

@@ -39,6 +39,10 @@ public abstract class PostagePeak {
     /** A thread has entered a method, as it does after each {@code new}, or has made an array or a copy. */
     protected abstract void check();
 
+    static boolean isMeasuring() {
+        return unit != 0;
+    }
+
     @DontInline
     static void mayHaveAllocated() {
         if (PostageThreads.current().primaryCounters == null) {

@@ -22,7 +22,8 @@ import java.util.List;
 public record PeakMemory(String problem, long bytes, long error, long allocated, List<Line> lines, Message largest) {
     /** The problem if the agent has not seen a whole message. */
     public static final String NO_MESSAGE =
-            "Postage could not tell where one message begins and ends. Name the method that handles it, with --delivery or 'delivery'.";
+            "Postage could not tell where one message begins and ends. Name a method that"
+                    + " lasts until the whole message is handled, with --delivery or 'delivery'.";
 
     /**
      * A line of the program's own code, and what it has allocated itself or through libraries.

@@ -36,13 +36,14 @@ public final class PeakMeter extends PostagePeak {
 
     /**
      * @param warmUp how many messages come before the steady ones
-     * @param wanted the message to watch, with an estimate of its bytes
+     * @param message the number of the message to watch, from 1
+     * @param bytes an estimate of what it allocates
      * @param own the classes whose lines are named
      */
-    public PeakMeter(Path file, long warmUp, PeakMemory.Message wanted, ClassPrefixes own) {
+    public PeakMeter(Path file, long warmUp, long message, long bytes, ClassPrefixes own) {
         this.file = file;
         this.warmUp = warmUp;
-        this.wanted = wanted;
+        this.wanted = new PeakMemory.Message(message, bytes);
         this.own = own;
     }
 

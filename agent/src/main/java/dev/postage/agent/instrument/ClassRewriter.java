@@ -98,6 +98,7 @@ final class ClassRewriter extends ClassVisitor {
             MetricEmitter[] probes = fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0];
             probes = withRepeats(probes, plan);
             MethodVisitor counting = byLine(new CountingMethodVisitor(written, plan, metrics, probes), plan);
+            // in this order, because a lap decides whether the variables after it are kept
             MethodVisitor keeping = MainLocalsVisitor.around(counting, written, plan, scan.context());
             return LapVisitor.around(keeping, written, plan, scan.context());
         }

@@ -1,7 +1,6 @@
 package dev.postage.agent.startup;
 
 import dev.postage.agent.boot.PostagePeak;
-import dev.postage.agent.counts.PeakMemory;
 import dev.postage.agent.heap.PeakMeter;
 import dev.postage.agent.library.ClassPrefixes;
 import dev.postage.agent.options.AgentOptions;
@@ -21,7 +20,8 @@ public final class PeakSetUp {
         PeakMeter meter = new PeakMeter(
                 peak.file(),
                 Math.max(options.expected(), options.laps()) / 2,
-                new PeakMemory.Message(peak.message(), peak.bytes()),
+                peak.message(),
+                peak.bytes(),
                 new ClassPrefixes(peak.own()));
         if (!options.deliveries().isEmpty()) {
             PostagePeak.use(meter, PostagePeak.DELIVERY);

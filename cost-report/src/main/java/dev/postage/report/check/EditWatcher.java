@@ -35,6 +35,8 @@ final class EditWatcher {
     @FunctionalInterface
     interface Round {
         /**
+         * Returns when the round has ended.
+         *
          * @param changed the top-level classes that have changed since the last round that was not stopped
          * @param own is closed when the round ends or is stopped
          * @param isCurrent whether the files are still those that the round began with

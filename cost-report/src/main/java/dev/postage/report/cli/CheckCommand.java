@@ -59,7 +59,7 @@ final class CheckCommand extends LaunchingCommand {
             names = "--jobs",
             paramLabel = "J",
             description = "How many scenarios to measure in parallel. Default: as configured, otherwise one per"
-                    + " processor (1 with 'schema: 1').")
+                    + " processor, and at most 8 (1 with 'schema: 1').")
     private Optional<Integer> jobs = Optional.empty();
 
     @Mixin

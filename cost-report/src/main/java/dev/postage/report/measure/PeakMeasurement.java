@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Measures peak memory, in one more JVM for each size. That watches the first steady message. If another one allocates
- * clearly more, a second JVM watches that.
+ * more, a second JVM watches that, because collecting rows takes only a little more than streaming them.
  *
  * @param runs has files of its own
  * @param counted the runs at the largest size
@@ -29,10 +29,8 @@ record PeakMeasurement(NotifyingRunner runs, RunSet counted) {
     /** The agent finds live objects by their order in the heap. Thread-local buffers and gaps would disturb that. */
     private static final List<String> ORDERED_HEAP = List.of("-XX:-UseTLAB", "-XX:MarkSweepDeadRatio=0");
 
-    /** A message allocates clearly more if it exceeds another by one part in this many, and by so many bytes. */
-    private static final int LARGER_DIVISOR = 10;
-
-    private static final int LARGER_BYTES = 256;
+    /** What the JVM allocates once for a method that has become hot can make a message look larger by up to this. */
+    private static final int NOISE_BYTES = 1_024;
 
     private static final int MAX_LINES = 5;
 
@@ -71,7 +69,7 @@ record PeakMeasurement(NotifyingRunner runs, RunSet counted) {
     }
 
     static boolean hasLarger(PeakMemory watched) {
-        return watched.largest().bytes() > watched.allocated() + watched.allocated() / LARGER_DIVISOR + LARGER_BYTES;
+        return watched.largest().bytes() > watched.allocated() + NOISE_BYTES;
     }
 
     /** The higher of two results, unless the agent has watched something that is too small to be a message. */

@@ -3,6 +3,7 @@ package dev.postage.report.profile;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.CallTreeBuilder;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.GeneratedClassNames;
 import dev.postage.report.runs.MethodKey;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -30,6 +31,9 @@ final class CollapsedStacks {
     /** A page is exact up to about nine times as much. */
     private static final long MAX_TOTAL = 1_000_000_000_000_000L;
 
+    /** The share of the total that rounding may move. */
+    private static final double MOST_ROUNDED = 0.01;
+
     private final CallTreeBuilder builder = new CallTreeBuilder();
     private final Map<String, MethodKey> frames = new HashMap<>();
 
@@ -41,9 +45,10 @@ final class CollapsedStacks {
      */
     static CallTree parse(Path file, String text) throws IOException {
         CollapsedStacks stacks = new CollapsedStacks();
-        List<String> lines = text.lines().map(String::strip).toList();
+        List<String> lines = text.lines().map(String::stripTrailing).toList();
         boolean allHaveTwoNumbers = true;
         long total = 0;
+        double rounded = 0;
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
             if (line.isEmpty() || line.startsWith("#")) {
@@ -54,9 +59,9 @@ final class CollapsedStacks {
                 throw new IOException(file + ", line " + (i + 1) + ": this is not a collapsed stack, such as"
                         + " 'Shop.main;Shop.price 100'. Name a profile in that format, or a .tree file");
             }
-            long value = new BigDecimal(line.substring(start))
-                    .setScale(0, RoundingMode.HALF_UP)
-                    .longValueExact();
+            BigDecimal number = new BigDecimal(line.substring(start));
+            long value = number.setScale(0, RoundingMode.HALF_UP).longValueExact();
+            rounded += Math.abs(number.doubleValue() - (double) value);
             total += Math.abs(value);
             if (total > MAX_TOTAL) {
                 throw new IOException(file + ", line " + (i + 1) + ": the numbers add up to more than " + MAX_TOTAL
@@ -64,7 +69,12 @@ final class CollapsedStacks {
             }
             String stack = line.substring(0, start).strip();
             allHaveTwoNumbers &= numberAtEnd(stack) >= 0;
-            stacks.add(stack, value);
+            stacks.add(stack.isEmpty() ? "[unknown]" : stack, value);
+        }
+        if (rounded > MOST_ROUNDED * total) {
+            throw new IOException(
+                    file
+                            + " has fractions that are too large a part of it to be rounded. Write the profile in a smaller unit");
         }
         if (total == 0) {
             throw new IOException(file + " has no stack with a count. Check that the profiler has recorded anything");
@@ -92,11 +102,11 @@ final class CollapsedStacks {
 
     /** Any other frame keeps its text, as a thread does. */
     private static MethodKey method(String frame) {
-        Matcher java = JAVA_METHOD.matcher(frame);
+        Matcher java = JAVA_METHOD.matcher(GeneratedClassNames.normalised(frame));
         if (frame.length() > LONGEST_METHOD || !java.matches()) {
             return new MethodKey(frame, "", "");
         }
-        return MethodKey.normalised(
+        return new MethodKey(
                 java.group(1).replace('/', '.'), java.group(2), java.group(3) == null ? "(..)" : java.group(3));
     }
 }

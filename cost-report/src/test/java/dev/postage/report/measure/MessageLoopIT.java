@@ -115,7 +115,7 @@ final class MessageLoopIT {
 
     @ParameterizedTest
     @CsvSource({"leaking, 400", "summing, 0"})
-    void onlyTheMethodWithTheMessageLoopKeepsItsVariablesAlive(String loop, long retained) throws Exception {
+    void onlyTheMessageLoopKeepsItsVariablesAlive(String loop, long retained) throws Exception {
         assertThat(measure(loop, LineRun.NEVER).figures().steady().extra(LiveMemory.OBJECTS))
                 .isEqualTo(retained);
     }

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 final class PeakMeasurementTest {
     @Test
-    void onlyAClearlyLargerMessageIsWatchedToo() {
-        assertThat(PeakMeasurement.hasLarger(watched(500, 0, 10_000, 11_256))).isFalse();
-        assertThat(PeakMeasurement.hasLarger(watched(500, 0, 10_000, 11_257))).isTrue();
+    void aMessageThatIsLargerByMoreThanNoiseIsWatchedToo() {
+        assertThat(PeakMeasurement.hasLarger(watched(500, 0, 10_000, 11_024))).isFalse();
+        assertThat(PeakMeasurement.hasLarger(watched(500, 0, 10_000, 11_025))).isTrue();
     }
 
     @Test

@@ -52,6 +52,15 @@ final class CollapsedStacksTest {
     }
 
     @Test
+    void aLambdaIsTheSameAtAnyAddressAndAStackMayBeEmpty() throws IOException {
+        Files.writeString(folder.resolve("a.txt"), "T$$Lambda/0x00007f08.run 7\nT$$Lambda$12.0x0000800c0.run 2\n 5\n");
+
+        assertThat(console.execute("flame", "a.txt", "-o", "out.collapsed")).isZero();
+        assertThat(Files.readAllLines(folder.resolve("out.collapsed")))
+                .containsExactlyInAnyOrder("T$$Lambda.run(..) 9", "[unknown] 5");
+    }
+
+    @Test
     void aFrameStaysText() throws IOException {
         Files.writeString(folder.resolve("a.txt"), "<b onload=x>;</script><i> 1\n");
 
@@ -62,6 +71,7 @@ final class CollapsedStacksTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             a;b 1\\na;c      | line 2: this is not a collapsed stack
+            a;b 1.5\\na 0.25 | has fractions that are too large
             a;b 0           | has no stack with a count
             a;b 1 2\\na 3 4  | it is a difference already
             a 999999999999999\\nb 2 | line 2: the numbers add up to more than

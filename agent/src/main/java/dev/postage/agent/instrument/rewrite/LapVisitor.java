@@ -20,9 +20,6 @@ public final class LapVisitor extends MethodVisitor {
     /** The numbers of the loops whose heads have been visited, by offset. */
     private final OffsetIntMap loops = new OffsetIntMap();
 
-    private int firstLoop;
-    private int loopsSoFar;
-
     private LapVisitor(MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, ClassContext context) {
         super(Opcodes.ASM9, counting);
         this.uncounted = uncounted;
@@ -55,11 +52,7 @@ public final class LapVisitor extends MethodVisitor {
     public void visitLabel(Label label) {
         int offset = OffsetReader.offsetOf(label);
         if (plan.facts().callingLoops.contains(offset)) {
-            int candidate = context.nextLapCandidate();
-            loops.put(offset, candidate);
-            if (loopsSoFar++ == 0) {
-                firstLoop = candidate;
-            }
+            loops.put(offset, context.nextLapCandidate());
         }
         super.visitLabel(label);
     }
@@ -71,18 +64,6 @@ public final class LapVisitor extends MethodVisitor {
             report(loops.get(offset));
         }
         super.visitJumpInsn(opcode, label);
-    }
-
-    @Override
-    public void visitInsn(int opcode) {
-        if (opcode >= Opcodes.IRETURN
-                && opcode <= Opcodes.RETURN
-                && !plan.facts().callingLoops.isEmpty()) {
-            CounterCalls.push(uncounted, firstLoop);
-            CounterCalls.push(uncounted, loopsSoFar);
-            CounterCalls.call(uncounted, LAPS, "leavesLoops", "(II)V");
-        }
-        super.visitInsn(opcode);
     }
 
     /** Stack: unchanged. */

@@ -1,5 +1,7 @@
 package dev.postage.agent.instrument.rewrite;
 
+import dev.postage.agent.instrument.classfile.OffsetIntMap;
+import dev.postage.agent.instrument.classfile.OffsetReader;
 import dev.postage.agent.instrument.plan.ClassContext;
 import dev.postage.agent.instrument.plan.MethodPlan;
 import java.util.ArrayList;
@@ -10,36 +12,48 @@ import net.bytebuddy.jar.asm.Opcodes;
 
 /**
  * Passes the local variables of a {@code main} method to {@code PostageMainLocals} before it returns or calls {@code System.exit}.
- * So it does for each other method of that class whose loop may be the message loop.
+ * It also passes those of each loop that may be the message loop, before the jump back to its head.
  * The stack map frames tell which variables hold a reference there.
  */
 public final class MainLocalsVisitor extends MethodVisitor {
     private static final String KEEPER = "dev/postage/agent/boot/PostageMainLocals";
+    private static final String OF_MAIN = "keepMainLocal";
+    private static final String OF_LOOP = "keepLoopLocal";
 
     private final MethodVisitor uncounted;
-    private final boolean[] references;
+    private final MethodPlan plan;
     private final boolean inMain;
+    private final boolean hasLaps;
+    private final boolean[] references;
+
+    /** The references at the head of each loop, which leaves out the variables of a single message. */
+    private final List<boolean[]> heads = new ArrayList<>();
+
+    /** The index in {@link #heads}, by the offset of a head. */
+    private final OffsetIntMap loops = new OffsetIntMap();
+
+    private int offset;
 
     /** Objects created since the last frame, or listed in it, whose constructors have not been called. */
     private int uninitialised;
 
     /** @param uncounted the visitor that {@code counting} writes to */
-    private MainLocalsVisitor(MethodVisitor counting, MethodVisitor uncounted, int maxLocals, boolean inMain) {
+    private MainLocalsVisitor(MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, boolean hasLaps) {
         super(Opcodes.ASM9, counting);
         this.uncounted = uncounted;
-        this.references = new boolean[maxLocals];
-        this.inMain = inMain;
+        this.plan = plan;
+        this.inMain = isMain(plan.name(), plan.descriptor());
+        this.hasLaps = hasLaps;
+        this.references = new boolean[plan.facts().maxLocals];
     }
 
     /** Returns {@code counting}, wrapped if the method can start a program or have its message loop. */
     public static MethodVisitor around(
             MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, ClassContext context) {
-        boolean inMain = isMain(plan.name(), plan.descriptor());
-        boolean hasLoop = LapVisitor.appliesTo(plan, context)
+        boolean hasLaps = LapVisitor.appliesTo(plan, context)
                 && !plan.facts().callingLoops.isEmpty();
-        return (inMain || hasLoop) && plan.framed()
-                ? new MainLocalsVisitor(counting, uncounted, plan.facts().maxLocals, inMain)
-                : counting;
+        boolean wanted = hasLaps || isMain(plan.name(), plan.descriptor());
+        return wanted && plan.framed() ? new MainLocalsVisitor(counting, uncounted, plan, hasLaps) : counting;
     }
 
     /** Whether a method can start a program. */
@@ -50,9 +64,26 @@ public final class MainLocalsVisitor extends MethodVisitor {
     @Override
     public void visitCode() {
         super.visitCode();
-        // linking the call takes memory, and the heap may be full by the end of main
-        uncounted.visitInsn(Opcodes.ACONST_NULL);
-        keep();
+        if (inMain) {
+            // linking the call takes memory, and the heap may be full by the end of main
+            uncounted.visitInsn(Opcodes.ACONST_NULL);
+            keep(OF_MAIN);
+        }
+    }
+
+    @Override
+    public void visitLabel(Label label) {
+        offset = OffsetReader.offsetOf(label);
+        super.visitLabel(label);
+    }
+
+    @Override
+    public void visitJumpInsn(int opcode, Label label) {
+        int target = OffsetReader.offsetOf(label);
+        if (loops.has(target)) {
+            keepLocals(heads.get(loops.get(target)), OF_LOOP);
+        }
+        super.visitJumpInsn(opcode, label);
     }
 
     @Override
@@ -66,6 +97,10 @@ public final class MainLocalsVisitor extends MethodVisitor {
         }
         while (slot < references.length) {
             references[slot++] = false;
+        }
+        if (hasLaps && plan.facts().callingLoops.contains(offset)) {
+            loops.put(offset, heads.size());
+            heads.add(references.clone());
         }
         List<Label> creations = new ArrayList<>();
         addCreations(numLocal, local, creations);
@@ -106,32 +141,30 @@ public final class MainLocalsVisitor extends MethodVisitor {
         if (name.equals("<init>")) {
             uninitialised--;
         } else if (inMain && name.equals("exit") && owner.equals("java/lang/System")) {
-            keepLocals();
+            keepLocals(references, OF_MAIN);
         }
         super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
     }
 
     @Override
     public void visitInsn(int opcode) {
-        if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
-            keepLocals();
+        if (inMain && opcode == Opcodes.RETURN) {
+            keepLocals(references, OF_MAIN);
         }
         super.visitInsn(opcode);
     }
 
-    private void keepLocals() {
-
-        for (int variable = 0; variable < references.length; variable++) {
-            if (references[variable]) {
+    private void keepLocals(boolean[] slots, String keeper) {
+        for (int variable = 0; variable < slots.length; variable++) {
+            if (slots[variable]) {
                 uncounted.visitVarInsn(Opcodes.ALOAD, variable);
-                keep();
+                keep(keeper);
             }
         }
     }
 
     /** Stack: ..., value -> ... */
-    private void keep() {
-        String keeper = inMain ? "keepMainLocal" : "keepLoopLocal";
+    private void keep(String keeper) {
         uncounted.visitMethodInsn(Opcodes.INVOKESTATIC, KEEPER, keeper, "(Ljava/lang/Object;)V", false);
     }
 }

@@ -45,14 +45,18 @@ public final class MessageLoops {
         }
     }
 
-    /** Only a local variable holds the arrays. */
+    /** Only a local variable holds the arrays, and it is out of scope when the method returns. */
     private static long collect(int arrays) {
-        Object[] chain = null;
-        for (int i = 0; i < arrays; i++) {
-            chain = new Object[] {chain, new int[0], new int[0], new int[0]};
+        try {
+            Object[][] holder = {null};
+            for (int i = 0; i < arrays; i++) {
+                holder[0] = new Object[] {holder[0], new int[0], new int[0], new int[0]};
+                LAST.setLength(0);
+            }
+            return holder.length;
+        } finally {
             LAST.setLength(0);
         }
-        return chain == null ? 0 : chain.length;
     }
 
     /** Two kinds of messages that cost the same, and that the agent cannot take for laps. */
