@@ -58,6 +58,6 @@ public record JsonReal(double value, String text) implements JsonValue {
 
     @Override
     public String toString() {
-        return text;
+        return Double.toString(value);
     }
 }
