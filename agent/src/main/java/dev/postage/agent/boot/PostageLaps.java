@@ -35,7 +35,7 @@ public final class PostageLaps {
             return;
         }
         long lap = ++LAPS[candidate & (COUNTERS - 1)];
-        PostageMainLocals.expectLoopLocals(lap == lastMark && candidate == leader);
+        PostageMainLocals.expectLoopLocals(lap >= lastMark && candidate == leader);
         if (lap == firstMark) {
             leader = candidate;
             PostagePeak.changesLoop(lap);

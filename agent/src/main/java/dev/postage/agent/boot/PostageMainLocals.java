@@ -51,11 +51,11 @@ public final class PostageMainLocals {
         }
     }
 
-    /** Says whether the variables that follow are those of the message loop. They replace those of an earlier guess. */
+    /** Says whether the variables that follow are those of the message loop. They replace those of any earlier lap. */
     static void expectLoopLocals(boolean ofMessageLoop) {
         nextOfLoop = MOST;
         if (ofMessageLoop && ofLoop instanceof Object[] values) {
-            for (int i = 0; i < MOST; i++) {
+            for (int i = 0; i < MOST && values[i] != null; i++) {
                 values[i] = null;
             }
             nextOfLoop = 0;
@@ -70,7 +70,7 @@ public final class PostageMainLocals {
     public static void keepLoopLocal(Object value) {
         // read once, because threads may race here
         int slot = nextOfLoop;
-        if (slot < MOST && ofLoop instanceof Object[] values) {
+        if (slot < MOST && value != null && ofLoop instanceof Object[] values) {
             values[slot] = value;
             nextOfLoop = slot + 1;
         }

@@ -48,12 +48,12 @@ public final class MessageLoops {
     /** Only a local variable holds the arrays, and it is out of scope when the method returns. */
     private static long collect(int arrays) {
         try {
-            Object[][] holder = {null};
+            Object[] chain = {};
             for (int i = 0; i < arrays; i++) {
-                holder[0] = new Object[] {holder[0], new int[0], new int[0], new int[0]};
+                chain = new Object[] {chain, new int[0], new int[0], new int[0]};
                 LAST.setLength(0);
             }
-            return holder.length;
+            return chain.length;
         } finally {
             LAST.setLength(0);
         }
