@@ -49,7 +49,7 @@ final class ComparisonOptions {
 
     @Option(
             names = "--require-checked",
-            description = "Exit with code 4 if no checked ordinary test ran one of the changed methods.")
+            description = "Exit with code 4 if any changed method was not run by a checked ordinary test.")
     private boolean requireChecked;
 
     @Option(

@@ -115,7 +115,7 @@ final class ReadCommand implements Callable<Integer> {
 
     @Option(
             names = "--require-checked",
-            description = "Exit with code 4 if no checked test ran one of the changed methods.")
+            description = "Exit with code 4 if any changed method was not run by a checked test.")
     private boolean requireChecked;
 
     @Option(
