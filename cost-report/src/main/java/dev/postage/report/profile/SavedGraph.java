@@ -21,6 +21,8 @@ import java.util.List;
 public record SavedGraph(CallTreeGraph graph) {
 
     /**
+     * Reads the files, and writes their graph.
+     *
      * @param names one file, or the earlier and the later one
      * @throws IOException if a file cannot be read or written, or if the two are not comparable
      */
