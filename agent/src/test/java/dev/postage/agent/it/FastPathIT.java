@@ -91,6 +91,9 @@ class FastPathIT {
                 methods.equals("changed-files") ? folder.resolve(methods).toString() : methods;
         List<String> command = List.of(
                 "-XX:-OmitStackTraceInFastThrow",
+                // a collection would move the lock, which then looks new once
+                "-Xms1g",
+                "-Xmn768m",
                 "-Dpostage.test.fastPath=" + fastPath,
                 "-javaagent:%s=out=%s,%s,methods=%s,test=@grid.GridTest$Case%s"
                         .formatted(ChildRun.AGENT, out, GrowingCache.option(TestJdk.tested()), option, options),
