@@ -287,7 +287,7 @@ final class AgentInstaller {
         if (options.held()) {
             awaitTurn();
         }
-        atExit(new ShutdownHook(exit, cache, startupWriter, libraries, PeakSetUp.install(options)));
+        atExit(new ShutdownHook(exit, cache, startupWriter, libraries, PeakSetUp.install(instrumentation, options)));
         for (int i = 0; i < options.metrics().size(); i++) {
             options.metrics().get(i).start();
         }

@@ -18,6 +18,7 @@ final class HeapMarks {
             "The heap is too small to keep a message's objects in their order. Give the program a larger -Xmx.";
 
     private final Addresses addresses = new Addresses();
+    private final Housekeeping housekeeping = new Housekeeping();
     private final long markBytes;
     private final long bytesPerUnit;
 
@@ -50,7 +51,7 @@ final class HeapMarks {
     /** Begins with the agent's turn. */
     HeapMarks() {
         markBytes = PostageLayout.size(new Mark());
-        System.gc();
+        housekeeping.collectAndWait();
         // addresses may be compressed. Another thread can come between two marks, but hardly every time
         long units = Long.MAX_VALUE;
         for (int i = 0; i < 10; i++) {
@@ -122,7 +123,7 @@ final class HeapMarks {
         Mark beforeGarbage = new Mark();
         beforeGarbage.next = new Mark();
         beforeGarbage.next = new Mark();
-        System.gc();
+        housekeeping.collectAndWait();
         if (between(beforeGarbage, beforeGarbage.next) != 0) {
             throw new UnsupportedOperationException(NOT_COMPACTED);
         }

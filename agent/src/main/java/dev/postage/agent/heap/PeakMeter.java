@@ -12,9 +12,6 @@ import java.nio.file.Path;
  * such a JVM are of no use. Thread-safe.
  */
 public final class PeakMeter extends PostagePeak {
-    /** The JDK's threads for references and cleaners have this priority or more. Each collection can wake them. */
-    private static final int HOUSEKEEPING = Thread.MAX_PRIORITY - 2;
-
     private final Path file;
     private final long warmUp;
     private final PeakMemory.Message wanted;
@@ -23,7 +20,7 @@ public final class PeakMeter extends PostagePeak {
     private long messages;
 
     /** The thread of the message that is under way, or null. Messages that overlap it are passed over. */
-    private Thread thread;
+    private volatile Thread thread;
 
     private long number;
     private long bytesAtBegin;
@@ -65,15 +62,26 @@ public final class PeakMeter extends PostagePeak {
         number = messages;
         bytesAtBegin = PostageThreads.allocatedBytes();
         if (number >= wanted.number() && heap == null && problem.isEmpty()) {
-            heap = new WatchedHeap(wanted.bytes(), own);
-            watching = true;
+            try {
+                heap = new WatchedHeap(wanted.bytes(), own);
+                watching = true;
+            } catch (UnsupportedOperationException e) {
+                fail(e);
+            }
         }
     }
 
     @Override
-    protected synchronized void check() {
+    protected void check() {
+        // without the lock, whose holder may be waiting for those threads
         Thread current = Thread.currentThread();
-        if (watching && (current == thread || current.getPriority() < HOUSEKEEPING)) {
+        if (current == thread || !Housekeeping.includes(current)) {
+            checkHeap();
+        }
+    }
+
+    private synchronized void checkHeap() {
+        if (watching) {
             try {
                 heap.check();
             } catch (UnsupportedOperationException e) {

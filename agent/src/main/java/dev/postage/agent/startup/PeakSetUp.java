@@ -5,6 +5,7 @@ import dev.postage.agent.heap.PeakMeter;
 import dev.postage.agent.library.ClassPrefixes;
 import dev.postage.agent.options.AgentOptions;
 import dev.postage.agent.options.PeakOptions;
+import java.lang.instrument.Instrumentation;
 import java.util.Optional;
 
 /** Starts the meter of peak memory. */
@@ -12,10 +13,11 @@ public final class PeakSetUp {
     private PeakSetUp() {}
 
     /** Empty unless the options ask for one. The later half of the planned messages is steady. */
-    public static Optional<PeakMeter> install(AgentOptions options) {
+    public static Optional<PeakMeter> install(Instrumentation instrumentation, AgentOptions options) {
         if (options.peak().isEmpty()) {
             return Optional.empty();
         }
+        BootClasses.open(instrumentation, Object.class, "java.lang.ref");
         PeakOptions peak = options.peak().get();
         PeakMeter meter = new PeakMeter(
                 peak.file(),
