@@ -4,8 +4,8 @@ import java.lang.ref.Reference;
 import java.lang.reflect.Method;
 
 /**
- * The JDK's threads for references and cleaners. A collection wakes them, and whatever they then allocate, such as their
- * counters, would land among the program's objects at a moment that depends on timing.
+ * The JDK's threads for references and cleaners. A collection wakes them, and whatever they then allocate, such as
+ * their counters, would land among the program's objects at a moment that depends on timing.
  */
 final class Housekeeping {
     private static final int CLEANER_PRIORITY = Thread.MAX_PRIORITY - 2;

@@ -114,7 +114,9 @@ final class ClassSnapshot {
         return files.values().stream().map(Entry::location).collect(Collectors.toSet());
     }
 
-    /** The top-level classes that are new or have other content. A compiler deletes files first, so that is no change. */
+    /**
+     * The top-level classes that are new or have other content. A compiler deletes files first, so that is no change.
+     */
     Set<String> changedSince(ClassSnapshot earlier) {
         Set<String> classes = new TreeSet<>();
         files.forEach((file, entry) -> {

@@ -64,7 +64,9 @@ final class ValueParsers {
                 .orElseThrow(() -> new ConfigurationException(node.position(), MetricId.unknown(text)));
     }
 
-    /** Reads a list of limits, in which {@code objects: 160} stands for {@code objects<=160}; or a section of such keys. */
+    /**
+     * Reads a list of limits, in which {@code objects: 160} stands for {@code objects<=160}; or a section of such keys.
+     */
     static List<Limit> limits(YamlNode node, YamlMapping.Parser<Limit> parser) throws ConfigurationException {
         List<Limit> limits = new ArrayList<>();
         for (YamlNode item : YamlMapping.list(node, each -> each)) {

@@ -45,7 +45,9 @@ public final class RunBudget {
 
     private RunBudget() {}
 
-    /** One in how many of a cost's messages give a first answer. It is 1 unless they take longer than the JVM's start. */
+    /**
+     * One in how many of a cost's messages give a first answer. It is 1 unless they take longer than the JVM's start.
+     */
     public static int previewDivisor(Cost cost) {
         Extrapolation whole = Extrapolation.of(cost);
         boolean slow = 2 * effort(whole.steady()) > JVM_START;

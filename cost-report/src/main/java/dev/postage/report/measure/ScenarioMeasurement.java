@@ -142,7 +142,10 @@ record ScenarioMeasurement(
         return Strategies.of(BenchmarkRuns.chosen(request.series(), runs), planned);
     }
 
-    /** Measures the smaller sizes and the peak memory, if there are any to measure, and returns what adds them to a cost. */
+    /**
+     * Measures the smaller sizes and the peak memory, if there are any to measure, and returns what adds them to a
+     * cost.
+     */
     private UnaryOperator<Cost> further(List<RunSet> atLargest) throws LaunchException, InterruptedException {
         ScenarioPlan plan = planned.plan();
         SizeCosts sizes = plan.sizes().areSeveral()

@@ -22,7 +22,9 @@ import java.util.regex.Pattern;
 final class CollapsedStacks {
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,15}(\\.[0-9]{0,20})?");
 
-    /** A class, a method, and perhaps parameters. async-profiler and perf append the kind of frame, as in {@code _[j]}. */
+    /**
+     * A class, a method, and perhaps parameters. async-profiler and perf append the kind of frame, as in {@code _[j]}.
+     */
     private static final Pattern JAVA_METHOD =
             Pattern.compile("((?:[\\w$./]*[./])?[A-Z][\\w$]*)(?:\\.|:::)(<?[\\w$]+>?)(\\([^()]*\\))?(?:_\\[\\w])?");
 

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The peak of a program that is known by construction: each row takes 1,000 bytes, its link 24, and the start of a chain 2,000. */
+/**
+ * The peak of a program that is known by construction: each row takes 1,000 bytes, its link 24, and the start of a
+ * chain 2,000.
+ */
 @Tag("ci")
 @Tag("each-jdk")
 final class PeakMemoryIT {

@@ -149,7 +149,9 @@ final class CaptureJson {
         return new JsonObject(fields);
     }
 
-    /** Damage can move a password into any field of a SASL frame, so a field is only shown if it has the expected form. */
+    /**
+     * Damage can move a password into any field of a SASL frame, so a field is only shown if it has the expected form.
+     */
     private boolean isHarmless(String field, Cursor value) throws CodecException {
         return switch (field) {
             case "sasl-server-mechanisms" -> value.type() == AmqpType.ARRAY || isMechanism(value);

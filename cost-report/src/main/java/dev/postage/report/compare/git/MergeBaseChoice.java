@@ -59,7 +59,9 @@ record MergeBaseChoice(Optional<String> revision, BuildEvent event, boolean onSe
                 && !revision.equals(Optional.of("HEAD"));
     }
 
-    /** Keeps a push from passing because it was compared with itself. Its last commit's parent could hide the others. */
+    /**
+     * Keeps a push from passing because it was compared with itself. Its last commit's parent could hide the others.
+     */
     private void requireNothingPushed(History history, MergeBase tip) throws LaunchException, InterruptedException {
         Optional<String> built = event.isKnownServer() ? event.branch() : history.branch();
         if (built.isPresent() && !("/" + tip.branch()).endsWith("/" + built.get())) {
