@@ -10,8 +10,8 @@ import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.boot.PostageHotSlots;
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostageJdkHooks;
-import dev.postage.agent.boot.PostageLaps;
 import dev.postage.agent.boot.PostageLongTests;
+import dev.postage.agent.boot.PostageLoopFinder;
 import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostagePathTracker;
 import dev.postage.agent.boot.PostageReads;
@@ -112,8 +112,8 @@ final class AgentInstaller {
     static void start(AgentOptions options, Instrumentation instrumentation, AgentClassGuard guard)
             throws ReflectiveOperationException, IOException {
         PostageTree.on = options.tree();
-        PostagePathTracker.startsAtPoints = options.apart() && !options.treeOfBackground();
-        PostagePathTracker.keepsLoops = options.treeOfBackground() || options.laps() > 0;
+        PostagePathTracker.startsAtRows = options.separateRows() && !options.treeOfBackground();
+        PostagePathTracker.keepsLoops = options.treeOfBackground() || options.iterations() > 0;
         PostageTree.warmUp = options.warmUp();
         // without a delivery point, the planned messages are taken for calls of the inside methods
         boolean countsCalls =
@@ -155,7 +155,7 @@ final class AgentInstaller {
             PostageReads.recorder = new ReadPaths(registry);
         }
         CoverageLog coverage = new CoverageLog();
-        SnapshotRecorder marks = new SnapshotRecorder(allocated, options.treeOfDeliveries());
+        SnapshotRecorder recorder = new SnapshotRecorder(allocated, options.treeOfDeliveries());
         LiveMemoryRecorder memory = new LiveMemoryRecorder(
                 instrumentation,
                 options.retained(),
@@ -164,15 +164,15 @@ final class AgentInstaller {
                 List.of(BootClasses.names()),
                 guard);
 
-        boolean splitsRows = options.requests() && options.apart() && !options.pinned();
+        boolean splitsRows = options.requests() && options.separateRows() && !options.pinned();
         WatchedCode watched = new WatchedCode(splitsRows, options.own());
         ClassOrigins origins = new ClassOrigins(watched, options.scaffolding());
-        InvocationCosts points =
+        InvocationCosts invocationCosts =
                 new InvocationCosts(instrumentation, registry, coverage, origins, options.skipsFailures());
         if (options.progress().isPresent()) {
-            points.showProgress(new RunningTests(options.progress().get()));
+            invocationCosts.showProgress(new RunningTests(options.progress().get()));
         }
-        if (options.apart() && !options.pinned() && unit == CountingUnit.OUTSIDE_INTRINSICS) {
+        if (options.separateRows() && !options.pinned() && unit == CountingUnit.OUTSIDE_INTRINSICS) {
             AgentCompilation.limitToFirstCompiler(instrumentation, options.out());
         }
         LibraryCheck libraries = new LibraryCheck(options.pinned());
@@ -184,7 +184,7 @@ final class AgentInstaller {
         LiveSnapshots snapshots = new LiveSnapshots(
                 options.out(), options.snapshotSeconds(), !options.tests().isEmpty());
         if (hooks.isPresent()) {
-            RequestCosts requests = points.trackRequests(marks, options.requestThreads(), snapshots);
+            RequestCosts requests = invocationCosts.trackRequests(recorder, options.requestThreads(), snapshots);
             Optional<HandlerRows> handlers = options.own().isPresent()
                     ? Optional.of(new HandlerRows(requests, options.own().get(), options.requestThreads()))
                     : Optional.empty();
@@ -193,14 +193,14 @@ final class AgentInstaller {
                     requests,
                     handlers,
                     new InnerHandlers(watched, registry, origins),
-                    points,
+                    invocationCosts,
                     libraries,
                     coverage));
         }
         DeliveryPoints deliveries = new DeliveryPoints(
                 options.deliveries(),
                 options.inside(),
-                new TestMethods(options.apart(), options.tests()),
+                new TestMethods(options.separateRows(), options.tests()),
                 hooks,
                 options.own(),
                 watched);
@@ -225,7 +225,7 @@ final class AgentInstaller {
                 libraries,
                 oversized,
                 new LineClasses(options.lines(), options.methods().orElse(Set.of()), options.byLine()),
-                options.apart() ? Optional.of(origins) : Optional.empty(),
+                options.separateRows() ? Optional.of(origins) : Optional.empty(),
                 startup,
                 startupWriter);
         List<String> jacoco = JacocoHook.arguments(VM.getRuntimeArguments());
@@ -236,33 +236,33 @@ final class AgentInstaller {
                 new Fingerprint(instrumentation, pinned(patcher, options), unit.word(), libraries, jacoco),
                 registry,
                 coverage,
-                marks,
+                recorder,
                 memory,
-                points);
+                invocationCosts);
         SnapshotRecorder.tryOut(allocated);
         PostageDeliveries.expected = options.expected();
-        PostageDeliveries.apart = options.apart();
+        PostageDeliveries.separateRows = options.separateRows();
         // per-test costs need no snapshots, which are slow with many threads; take them only if deliveries were asked
         // for
-        PostageDeliveries.marked = !options.apart()
+        PostageDeliveries.takesSnapshots = !options.separateRows()
                 || options.expected() > 0
                 || (!options.deliveries().isEmpty() && !options.requestThreads());
-        PostageJdkHooks.enlargesDefaultStack = options.apart() && !options.pinned() && !setsStackSize();
-        PostageJdkHooks.notesFiles = options.apart() && !options.pinned();
+        PostageJdkHooks.enlargesDefaultStack = options.separateRows() && !options.pinned() && !setsStackSize();
+        PostageJdkHooks.notesFiles = options.separateRows() && !options.pinned();
         PostageJdkHooks.sortsMethods = options.pinned();
         PostageThreads.use(new AgentHooks(
                 instrumentation,
                 allocated,
-                marks,
+                recorder,
                 memory,
-                points,
+                invocationCosts,
                 origins.resources,
                 transformer,
                 coverage,
                 new RuntimeTypeRegistry(registry),
                 new StatementRegistry(registry),
                 FixedDateGuard.contacts(options),
-                new SharedJvm(instrumentation, deliveries, marks, exit, cache)));
+                new SharedJvm(instrumentation, deliveries, recorder, exit, cache)));
         if (options.pinned()) {
             ContentionClasses.initialise();
             ClassLoadingLocks.enlarge();
@@ -292,7 +292,7 @@ final class AgentInstaller {
             options.metrics().get(i).start();
         }
         PostageThreads.warmUp();
-        // initialising these at a mark would use up the program's hash codes
+        // initialising these at a checkpoint would use up the program's hash codes
         Class.forName(TaskWait.class.getName());
         if (PostageInside.watchesOthers) {
             Class.forName(Thread.State.class.getName());
@@ -306,7 +306,7 @@ final class AgentInstaller {
             PostageClock.begin();
         }
         FixedDateGuard.begin(options);
-        PostageLaps.markAfter(options.laps() / 2, options.lastMarkedLap());
+        PostageLoopFinder.snapshotAfter(options.iterations() / 2, options.lastSnapshotIteration());
         PostageThreads.begin(threads, allocated.of(threads));
         snapshots.begin(exit);
     }

@@ -12,10 +12,10 @@ public final class PostageDeliveries {
     public static long deliveries;
 
     /** Whether each test and listener is counted separately; to be set before counting begins. */
-    public static boolean apart;
+    public static boolean separateRows;
 
     /** Whether snapshots are taken. */
-    public static boolean marked = true;
+    public static boolean takesSnapshots = true;
 
     private static final Object LOCK = new Object();
     private static boolean started;
@@ -118,7 +118,7 @@ public final class PostageDeliveries {
     /** Called on entry to a method that is a test only if its receiver says so. */
     public static void generatedTestBegins(Object self, int classNumber, int method) {
         PostageThread state = PostageInside.here();
-        if (started && apart && state.primaryCounters == null) {
+        if (started && separateRows && state.primaryCounters == null) {
             PostageSharedLocks.messageBegins(state);
             PostageThread muted = PostageThreads.mute();
             try {
@@ -153,7 +153,7 @@ public final class PostageDeliveries {
         if (call.delivery) {
             PostagePeak.ends(PostagePeak.DELIVERY);
         }
-        if (apart) {
+        if (separateRows) {
             PostageThread muted = PostageThreads.mute();
             try {
                 PostageThreads.hooks.completes(call, thrown);
@@ -171,7 +171,7 @@ public final class PostageDeliveries {
         if (state.deliveryDepth == 0) {
             PostageSharedLocks.messageBegins(state);
         }
-        if (apart) {
+        if (separateRows) {
             PostageThread muted = PostageThreads.mute();
             try {
                 PostageThreads.hooks.enters(state, classNumber, method, self, call, delivery);
@@ -204,7 +204,7 @@ public final class PostageDeliveries {
                     first();
                 }
                 PostagePathBudget.delivered(0);
-                mark(1, 1);
+                checkpoint(1, 1);
             }
         }
     }
@@ -233,9 +233,9 @@ public final class PostageDeliveries {
                 PostageClock.firstDelivered();
             }
             if (delivery >= expected || isPowerOfTen(delivery)) {
-                mark(2, delivery);
+                checkpoint(2, delivery);
             }
-            // after the mark, which waits for the work that the last warm-up message has handed over
+            // after the checkpoint, which waits for the work that the last warm-up message has handed over
             PostagePathBudget.delivered(delivery);
         }
     }
@@ -249,11 +249,11 @@ public final class PostageDeliveries {
         return rest == 1;
     }
 
-    private static void mark(int kind, long delivery) {
-        if (PostageThreads.hooks != null && marked) {
+    private static void checkpoint(int kind, long delivery) {
+        if (PostageThreads.hooks != null && takesSnapshots) {
             PostageThread state = PostageThreads.mute();
             try {
-                PostageThreads.hooks.mark(kind, delivery);
+                PostageThreads.hooks.checkpoint(kind, delivery);
             } finally {
                 PostageThreads.unmute(state);
             }

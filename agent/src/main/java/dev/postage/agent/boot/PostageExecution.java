@@ -3,7 +3,7 @@ package dev.postage.agent.boot;
 /** A running invocation of a test or listener, with the state that its thread has to restore afterwards. */
 public class PostageExecution {
     /** Identifies the test or listener; opaque to this package. Null for a call that turned out to be no test. */
-    public final Object point;
+    public final Object statistics;
 
     /** The enclosing invocation, or null. */
     public final PostageExecution around;
@@ -61,8 +61,8 @@ public class PostageExecution {
 
     int overflowDepth;
 
-    public PostageExecution(Object point, PostageExecution around) {
-        this.point = point;
+    public PostageExecution(Object statistics, PostageExecution around) {
+        this.statistics = statistics;
         this.around = around;
     }
 }

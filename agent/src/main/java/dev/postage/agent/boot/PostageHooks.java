@@ -21,10 +21,10 @@ public abstract class PostageHooks {
      * @param kind 1 before the first delivery, 2 after a delivery
      * @param delivery the delivery, from 1
      */
-    protected abstract void mark(int kind, long delivery);
+    protected abstract void checkpoint(int kind, long delivery);
 
-    /** Takes the first or the last snapshot of {@link PostageLaps}, after this lap. */
-    protected abstract void markLap(boolean first, long lap);
+    /** Takes the first or the last snapshot of {@link PostageLoopFinder}, after this iteration. */
+    protected abstract void snapshotIteration(boolean first, long iteration);
 
     /** A call of the {@code inside} methods has ended that may be the last, in a run without a delivery point. */
     protected abstract void lastCallEnded();

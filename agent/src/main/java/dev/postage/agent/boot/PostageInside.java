@@ -107,16 +107,16 @@ public final class PostageInside {
         if (!on) {
             return state;
         }
-        PostageThread apart = state.scratchCounters == null ? PostagePages.scratch(state) : state.scratchCounters;
+        PostageThread outside = state.scratchCounters == null ? PostagePages.scratch(state) : state.scratchCounters;
         if (watchesOthers && !PostageTree.on && !state.callsInside) {
             if (state.outsideCounters == null) {
-                PostagePages.createOutside(state, apart);
+                PostagePages.createOutside(state, outside);
             }
-            apart = state.outsideCounters;
+            outside = state.outsideCounters;
         }
-        apart.uncountedMethodDepth = 1;
-        apart.inUncountedMethod = true;
-        return apart;
+        outside.uncountedMethodDepth = 1;
+        outside.inUncountedMethod = true;
+        return outside;
     }
 
     /** Returns the current thread's primary counters, unless the agent is at work on it; then its scratch counters. */

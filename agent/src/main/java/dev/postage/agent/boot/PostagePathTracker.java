@@ -17,7 +17,7 @@ public final class PostagePathTracker {
      * Whether paths start at tests and listeners, with everything else in the overflow paths; to be set before anything
      * is counted.
      */
-    public static boolean startsAtPoints;
+    public static boolean startsAtRows;
 
     /**
      * Whether short paths are told apart even during the warm-up, because a consumer's loop is entered then and never again; to be set
@@ -49,7 +49,7 @@ public final class PostagePathTracker {
         this.tree = tree;
         this.overflow = new PostageOverflowPaths(tree);
         current = tree.nodes[0];
-        if (startsAtPoints) {
+        if (startsAtRows) {
             overflowCaller = current;
             minOverflowDepth = 1;
             overflowDepth = 1;
@@ -57,9 +57,9 @@ public final class PostagePathTracker {
     }
 
     /** Called when the thread enters its outermost test or listener, whose paths start at the root. */
-    public void beginsPoint(PostageExecution point) {
-        point.path = current;
-        point.overflowDepth = overflowDepth;
+    public void beginsRow(PostageExecution execution) {
+        execution.path = current;
+        execution.overflowDepth = overflowDepth;
         current = tree.nodes[0];
         minOverflowDepth = 0;
         overflowDepth = 0;
@@ -75,11 +75,11 @@ public final class PostagePathTracker {
     }
 
     /** Called when the thread leaves that test or listener. */
-    public void endsPoint(PostageExecution point) {
-        current = point.path;
+    public void endsRow(PostageExecution execution) {
+        current = execution.path;
         overflowCaller = tree.nodes[0];
         minOverflowDepth = 1;
-        overflowDepth = point.overflowDepth;
+        overflowDepth = execution.overflowDepth;
     }
 
     /** Adds the paths of a slice that has ended below the running method, or at the root if that has no path of its own. */
@@ -143,7 +143,7 @@ public final class PostagePathTracker {
      * began. So, once, the calls that it makes from there start new paths at the root.
      */
     private boolean restartAtRoot() {
-        if (!PostagePathBudget.delivering || restarted || startsAtPoints) {
+        if (!PostagePathBudget.delivering || restarted || startsAtRows) {
             return false;
         }
         restarted = true;

@@ -10,8 +10,8 @@ public abstract class PostagePeak {
     /** A message is an outermost call of an {@code inside} method. */
     public static final int CALL = 2;
 
-    /** A message is one of the {@linkplain PostageLaps laps}. */
-    public static final int LAP = 3;
+    /** A message is one of the {@linkplain PostageLoopFinder iterations}. */
+    public static final int ITERATION = 3;
 
     /** Whether the meter needs to hear of allocations. */
     protected static boolean watching;
@@ -77,12 +77,12 @@ public abstract class PostagePeak {
         }
     }
 
-    /** Another loop is now taken for the message loop, after this lap. */
-    static void changesLoop(long lap) {
-        if (unit == LAP) {
+    /** Another loop is now taken for the message loop, after this iteration. */
+    static void changesLoop(long iteration) {
+        if (unit == ITERATION) {
             PostageThread state = PostageThreads.mute();
             try {
-                meter.restart(lap);
+                meter.restart(iteration);
             } finally {
                 PostageThreads.unmute(state);
             }

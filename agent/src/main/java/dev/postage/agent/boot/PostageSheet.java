@@ -36,10 +36,10 @@ public final class PostageSheet {
     /** How many calls mocks have answered while it had no meter. */
     public long unmeteredMockCalls;
 
-    public PostageSheet(boolean keepsOneTimeApart) {
-        oneTime = keepsOneTimeApart ? new PostageSheet(false) : this;
+    public PostageSheet(boolean separatesOneTime) {
+        oneTime = separatesOneTime ? new PostageSheet(false) : this;
         production = this;
-        scaffolding = keepsOneTimeApart && PostageMethodCosts.on ? new PostageSheet(this) : this;
+        scaffolding = separatesOneTime && PostageMethodCosts.on ? new PostageSheet(this) : this;
     }
 
     private PostageSheet(PostageSheet production) {

@@ -50,9 +50,9 @@ public final class PostageSlice extends PostageExecution {
     private final int handing;
     private final Object handedTask;
 
-    /** @param point the listener that is being called, or null */
-    public PostageSlice(PostageThread state, PostageRequest request, Object point) {
-        super(point, state.currentInvocation);
+    /** @param statistics the listener that is being called, or null */
+    public PostageSlice(PostageThread state, PostageRequest request, Object statistics) {
+        super(statistics, state.currentInvocation);
         this.request = request;
         this.test = request instanceof PostageTest run ? run : null;
         this.interrupted = state.requestSlice;
@@ -69,7 +69,7 @@ public final class PostageSlice extends PostageExecution {
             tree = new PostageTree(state);
             state.agentBytes = agentBytes;
             state.pathTracker = new PostagePathTracker(tree);
-            state.pathTracker.beginsPoint(this);
+            state.pathTracker.beginsRow(this);
         }
         state.currentInvocation = this;
         state.requestSlice = this;

@@ -15,11 +15,11 @@ import dev.postage.agent.collect.process.StackOverflows;
 import dev.postage.agent.collect.snapshot.CounterSnapshot;
 import dev.postage.agent.collect.snapshot.SnapshotRecorder;
 import dev.postage.agent.collect.snapshot.ThreadSnapshot;
+import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.LiveMemory;
-import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
@@ -53,9 +53,9 @@ public final class ExitWriter implements Runnable {
     private final Fingerprint fingerprint;
     private final SiteRegistry registry;
     private final CoverageLog coverage;
-    private final SnapshotRecorder marks;
+    private final SnapshotRecorder recorder;
     private final LiveMemoryRecorder memory;
-    private final InvocationCosts points;
+    private final InvocationCosts invocationCosts;
     /** The system properties as they were at start-up. */
     private final Properties properties = (Properties) System.getProperties().clone();
 
@@ -76,18 +76,18 @@ public final class ExitWriter implements Runnable {
             Fingerprint fingerprint,
             SiteRegistry registry,
             CoverageLog coverage,
-            SnapshotRecorder marks,
+            SnapshotRecorder recorder,
             LiveMemoryRecorder memory,
-            InvocationCosts points) {
+            InvocationCosts invocationCosts) {
         this.vm = vm;
         this.out = out;
         this.threads = List.copyOf(threads);
         this.fingerprint = fingerprint;
         this.registry = registry;
         this.coverage = coverage;
-        this.marks = marks;
+        this.recorder = recorder;
         this.memory = memory;
-        this.points = points;
+        this.invocationCosts = invocationCosts;
         this.full = (notWritten() + FULL).getBytes(Charset.defaultCharset());
     }
 
@@ -137,14 +137,14 @@ public final class ExitWriter implements Runnable {
     }
 
     private RawCounts rows() {
-        InvocationCosts.Result invocations = points.result(true);
+        InvocationCosts.Result invocations = invocationCosts.result(true);
         return new RawCounts(
                 fingerprint.read(),
                 PostageDeliveries.deliveries,
                 coverage.coverage(),
                 List.of(),
                 List.of(),
-                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
+                List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of())),
                 List.of(),
                 List.of(),
                 invocations.counts(),
@@ -163,7 +163,7 @@ public final class ExitWriter implements Runnable {
             System.setProperties(properties);
             // the program may have deleted it
             CountsFileLock.makeFolder(out);
-            points.awaitIdle(false);
+            invocationCosts.awaitIdle(false);
             CountsWriter.write(counts(false, true), out);
         } finally {
             System.setProperties(ofProgram);
@@ -206,7 +206,7 @@ public final class ExitWriter implements Runnable {
             // first, so that the heap holds no copy of the counters
             memory.now();
         }
-        List<CounterSnapshot> copies = marks.finish();
+        List<CounterSnapshot> copies = recorder.finish();
 
         recordMissedClasses();
         recordStackOverflows();
@@ -215,7 +215,7 @@ public final class ExitWriter implements Runnable {
         }
         List<CountedMetric> uncounted = new ArrayList<>();
         Optional<LiveMemory> live = withMemory ? memory.result(uncounted) : Optional.empty();
-        InvocationCosts.Result invocations = points.result(running);
+        InvocationCosts.Result invocations = invocationCosts.result(running);
         NameResolver resolver = new NameResolver(registry, new TypeSizes(vm, coverage));
         PathCountsBuilder paths =
                 new PathCountsBuilder(resolver, threads, registry.metrics().size());
@@ -223,7 +223,7 @@ public final class ExitWriter implements Runnable {
         for (CounterSnapshot copy : copies) {
             snapshots.add(resolver.snapshot(copy, threads));
         }
-        if (marks.pathsOfDeliveries) {
+        if (recorder.pathsOfDeliveries) {
             paths.addDeliveries(copies, snapshots);
         } else {
             paths.addAll(copies);

@@ -99,7 +99,7 @@ public final class HandlerRows {
         }
         // without a lock, because it reads class files
         String row = HandlerNames.isLambda(receiver.getName())
-                ? requests.points.lambdaName(classNumber, method)
+                ? requests.rowRegistry.lambdaName(classNumber, method)
                 : new HandlerNames(receiver.getClassLoader()).ofMethod(receiver.getName(), method);
         synchronized (handler.rows) {
             handler.rows.put(receiver.getName(), row);

@@ -13,7 +13,7 @@ import dev.postage.agent.collect.classes.CodeLocation;
 import dev.postage.agent.collect.classes.CoverageLog;
 import dev.postage.agent.collect.rows.CodeCountsBuilder;
 import dev.postage.agent.collect.rows.InvocationStatistics;
-import dev.postage.agent.collect.rows.PointRegistry;
+import dev.postage.agent.collect.rows.RowRegistry;
 import dev.postage.agent.collect.rows.SuspendedInvocation;
 import dev.postage.agent.collect.rows.TestRun;
 import dev.postage.agent.collect.snapshot.SnapshotRecorder;
@@ -24,8 +24,8 @@ import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.collect.totals.InvocationDetails;
 import dev.postage.agent.collect.totals.SheetPool;
 import dev.postage.agent.counts.CodeCounts;
-import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.counts.UncountedCode;
 import dev.postage.agent.library.Libraries;
 import dev.postage.agent.sites.SiteRegistry;
@@ -36,7 +36,7 @@ import java.util.Optional;
 
 /**
  * Measures the cost of each invocation of a test or delivery point. A thread that enters one gets empty counters; when
- * it leaves, they are read and added to its previous ones. A nested invocation therefore counts for both points, unless
+ * it leaves, they are read and added to its previous ones. A nested invocation therefore counts for both rows, unless
  * the outer one is a container of tests. Recursion is part of the outermost invocation. Thread-safe.
  */
 public final class InvocationCosts {
@@ -49,7 +49,7 @@ public final class InvocationCosts {
     private final SiteRegistry registry;
     private final ClassOrigins origins;
     private final CounterTotals sums;
-    private final PointRegistry points;
+    private final RowRegistry rowRegistry;
     private final boolean skipsFailures;
     private final SheetPool sheets = new SheetPool();
 
@@ -72,8 +72,8 @@ public final class InvocationCosts {
         this.registry = registry;
         this.origins = origins;
         this.sums = new CounterTotals(vm, registry, coverage, origins);
-        this.points = new PointRegistry(registry, origins, sums.width());
-        this.setUps = new SetUpCosts(sums, new PointRegistry(registry, origins, sums.width()));
+        this.rowRegistry = new RowRegistry(registry, origins, sums.width());
+        this.setUps = new SetUpCosts(sums, new RowRegistry(registry, origins, sums.width()));
         this.background = sums.background;
     }
 
@@ -82,8 +82,8 @@ public final class InvocationCosts {
      *
      * @param rowsAsThreads whether snapshots list each row as a thread even without call paths
      */
-    public RequestCosts trackRequests(SnapshotRecorder marks, boolean rowsAsThreads, LiveSnapshots snapshots) {
-        requests = Optional.of(new RequestCosts(sums, points, marks, rowsAsThreads, snapshots));
+    public RequestCosts trackRequests(SnapshotRecorder recorder, boolean rowsAsThreads, LiveSnapshots snapshots) {
+        requests = Optional.of(new RequestCosts(sums, rowRegistry, recorder, rowsAsThreads, snapshots));
         return requests.get();
     }
 
@@ -93,47 +93,48 @@ public final class InvocationCosts {
     }
 
     /** Gives requests a moment to end before the counters are read. */
-    public void awaitIdle(boolean atMark) {
+    public void awaitIdle(boolean atCheckpoint) {
         TaskWait.await();
         if (requests.isPresent()) {
-            requests.get().awaitIdle(atMark);
+            requests.get().awaitIdle(atCheckpoint);
         }
     }
 
     /** The test method at this slot of the class's page has this name in its source code. */
     public void named(int classNumber, int method, String name) {
-        points.named(classNumber, method, name);
+        rowRegistry.named(classNumber, method, name);
     }
 
     /** The current thread enters a delivery point; {@code self} may be null, and {@code call} is unless it is a suspend function. */
     public void enters(
             PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call, boolean delivery) {
         boolean inRow = delivery && requests.isPresent();
-        InvocationStatistics lambda = inRow ? points.lambdaListener(classNumber, method) : null;
-        InvocationStatistics point = lambda != null ? lambda : points.point(classNumber, method, self, call);
-        if (point != null) {
+        InvocationStatistics lambda = inRow ? rowRegistry.lambdaListener(classNumber, method) : null;
+        InvocationStatistics statistics =
+                lambda != null ? lambda : rowRegistry.statistics(classNumber, method, self, call);
+        if (statistics != null) {
             CodeLocation location = origins.of(classNumber);
             if (location != null
                     && !location.own
-                    && (self == null || self.getClass().getName().equals(point.declaringClass()))) {
+                    && (self == null || self.getClass().getName().equals(statistics.declaringClass()))) {
                 // a program that is run from any jar; an inherited test may come from a library
                 sums.buffers.markAsOwn(location);
             }
             if (delivery) {
-                point.kind = ServiceCounts.Kind.LISTENER;
+                statistics.kind = ServiceCounts.Kind.LISTENER;
             }
-            enters(state, classNumber, point, call);
+            enters(state, classNumber, statistics, call);
         }
     }
 
     /** The current thread enters a method that is a test only if its receiver says so. */
     public void entersGenerated(PostageThread state, int classNumber, int method, Object self) {
-        InvocationStatistics point = null;
+        InvocationStatistics statistics = null;
         try {
-            point = points.generated(classNumber, method, self);
+            statistics = rowRegistry.generated(classNumber, method, self);
         } finally {
-            if (point != null) {
-                enters(state, classNumber, point, null);
+            if (statistics != null) {
+                enters(state, classNumber, statistics, null);
             } else if (state.currentInvocation != null) {
                 // the method will report its end, which must not end the enclosing invocation
                 state.currentInvocation = new PostageExecution(null, state.currentInvocation);
@@ -141,21 +142,22 @@ public final class InvocationCosts {
         }
     }
 
-    private void enters(PostageThread state, int classNumber, InvocationStatistics point, PostageSuspendCall call) {
-        if (point.kind == ServiceCounts.Kind.TEST && call == null) {
+    private void enters(
+            PostageThread state, int classNumber, InvocationStatistics statistics, PostageSuspendCall call) {
+        if (statistics.kind == ServiceCounts.Kind.TEST && call == null) {
             state.runsTests = true;
         }
-        if (PostageSeeds.on && point.kind == ServiceCounts.Kind.TEST && (call == null || call.cost == null)) {
-            PostageSeeds.restart(state, point.nextSeed());
+        if (PostageSeeds.on && statistics.kind == ServiceCounts.Kind.TEST && (call == null || call.cost == null)) {
+            PostageSeeds.restart(state, statistics.nextSeed());
         }
-        if (requests.isPresent() && requests.get().entersPoint(state, point, call != null)) {
+        if (requests.isPresent() && requests.get().entersRow(state, statistics, call != null)) {
             return;
         }
-        PostageExecution execution = new PostageExecution(point, state.currentInvocation);
+        PostageExecution execution = new PostageExecution(statistics, state.currentInvocation);
         if (state.callTree != null && state.currentInvocation == null) {
-            state.pathTracker.beginsPoint(execution);
+            state.pathTracker.beginsRow(execution);
         }
-        if (isInside(state, point)) {
+        if (isInside(state, statistics)) {
             state.currentInvocation = execution;
             return;
         }
@@ -169,26 +171,26 @@ public final class InvocationCosts {
                 && !execution.separate
                 && !(execution.around instanceof PostageSlice slice && slice.test != null);
         if (nested) {
-            point.nested = true;
+            statistics.nested = true;
         }
         if (call != null) {
             execution.call = call;
-            SuspendedInvocation run = run(call, point);
+            SuspendedInvocation run = run(call, statistics);
             run.sliceBegins();
             execution.test = run.test;
         } else {
-            execution.test = testRun(point, nested ? (TestRun) PostageTest.of(state) : null, false);
+            execution.test = testRun(statistics, nested ? (TestRun) PostageTest.of(state) : null, false);
         }
-        if (progress.isPresent() && point.kind == ServiceCounts.Kind.TEST && call == null) {
-            progress.get().begins(execution, point.name());
+        if (progress.isPresent() && statistics.kind == ServiceCounts.Kind.TEST && call == null) {
+            progress.get().begins(execution, statistics.name());
         }
         startCounting(state, classNumber, execution);
     }
 
-    /** Null unless the point is a test whose work is followed to other threads. */
-    private TestRun testRun(InvocationStatistics point, TestRun caller, boolean suspends) {
-        return requests.isPresent() && point.kind == ServiceCounts.Kind.TEST && !PostageInside.on
-                ? new TestRun(point, caller, suspends)
+    /** Null unless the row is a test whose work is followed to other threads. */
+    private TestRun testRun(InvocationStatistics statistics, TestRun caller, boolean suspends) {
+        return requests.isPresent() && statistics.kind == ServiceCounts.Kind.TEST && !PostageInside.on
+                ? new TestRun(statistics, caller, suspends)
                 : null;
     }
 
@@ -204,16 +206,16 @@ public final class InvocationCosts {
         state.currentInvocation = execution;
     }
 
-    private synchronized SuspendedInvocation run(PostageSuspendCall call, InvocationStatistics point) {
+    private synchronized SuspendedInvocation run(PostageSuspendCall call, InvocationStatistics statistics) {
         if (call.cost == null) {
-            call.cost = new SuspendedInvocation(point, testRun(point, null, true));
+            call.cost = new SuspendedInvocation(statistics, testRun(statistics, null, true));
         }
         return (SuspendedInvocation) call.cost;
     }
 
-    private static boolean isInside(PostageThread state, InvocationStatistics point) {
+    private static boolean isInside(PostageThread state, InvocationStatistics statistics) {
         for (PostageExecution inside = state.currentInvocation; inside != null; inside = inside.around) {
-            if (inside.point == point) {
+            if (inside.statistics == statistics) {
                 return true;
             }
         }
@@ -224,7 +226,7 @@ public final class InvocationCosts {
     public void leaves(PostageThread state, boolean thrown) {
         PostageExecution execution = state.currentInvocation;
         if (state.callTree != null && execution.around == null && execution != state.requestSlice) {
-            state.pathTracker.endsPoint(execution);
+            state.pathTracker.endsRow(execution);
         }
         if (execution instanceof PostageSlice slice) {
             requests.orElseThrow().leave(state, slice, thrown);
@@ -241,11 +243,11 @@ public final class InvocationCosts {
         if (progress.isPresent() && !(execution instanceof PostageSlice)) {
             progress.get().ends(execution);
         }
-        if (execution.test != null && execution.point != null) {
+        if (execution.test != null && execution.statistics != null) {
             requests.orElseThrow().tests.settleWaiting();
         }
-        if (thrown && execution.overflow != null && execution.point instanceof InvocationStatistics point) {
-            point.adviseOnStackSize();
+        if (thrown && execution.overflow != null && execution.statistics instanceof InvocationStatistics statistics) {
+            statistics.adviseOnStackSize();
         }
     }
 
@@ -259,7 +261,7 @@ public final class InvocationCosts {
         try {
             boolean outermost = execution.outerSheet == null || execution.separate;
             InvocationCost cost =
-                    sums.drain(execution.sheet, outermost ? SheetPool.inPoints(state) : execution.outerSheet);
+                    sums.drain(execution.sheet, outermost ? SheetPool.inRows(state) : execution.outerSheet);
             sheets.takeBack(execution);
             return cost;
         } finally {
@@ -294,17 +296,17 @@ public final class InvocationCosts {
                 run.finish(cost, thrown);
             }
         } else if (!skipped) {
-            ((InvocationStatistics) execution.point).add(cost, thrown);
+            ((InvocationStatistics) execution.statistics).add(cost, thrown);
         }
     }
 
     /** A call of a suspend function has its result. */
     public synchronized void completes(PostageSuspendCall call, boolean thrown) {
         if (call.container && call.cost instanceof SuspendedInvocation run) {
-            run.point().container = true;
+            run.statistics().container = true;
         }
         if (call.body != null && call.cost instanceof SuspendedInvocation run) {
-            run.point().bodyIn(call.body);
+            run.statistics().bodyIn(call.body);
         }
         if (call.cost instanceof SuspendedInvocation run && !run.completes(thrown)) {
             finishing.add(run);
@@ -312,12 +314,12 @@ public final class InvocationCosts {
     }
 
     /**
-     * The points that have completed at least once.
+     * The rows that have completed at least once.
      *
      * @param counts sorted by name
-     * @param code empty if there is no point
+     * @param code empty if there is no row
      */
-    record Result(List<PointCounts> counts, Optional<CodeCounts> code, Optional<ServiceCounts> service) {}
+    record Result(List<TestCounts> counts, Optional<CodeCounts> code, Optional<ServiceCounts> service) {}
 
     /** @param running whether the JVM goes on */
     Result result(boolean running) {
@@ -326,10 +328,10 @@ public final class InvocationCosts {
         }
         long nowMs = System.currentTimeMillis();
         List<ServiceCounts.Row> rows = new ArrayList<>();
-        List<PointCounts> counts = new ArrayList<>();
+        List<TestCounts> counts = new ArrayList<>();
         CodeCountsBuilder code = new CodeCountsBuilder(registry, origins, sums.methods);
-        for (InvocationStatistics point : points.all()) {
-            point.addTo(counts, rows, code);
+        for (InvocationStatistics statistics : rowRegistry.all()) {
+            statistics.addTo(counts, rows, code);
         }
         setUps.addTo(code);
         return new Result(

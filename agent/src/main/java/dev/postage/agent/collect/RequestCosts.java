@@ -11,7 +11,7 @@ import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.collect.rows.BackgroundCosts;
 import dev.postage.agent.collect.rows.InvocationStatistics;
-import dev.postage.agent.collect.rows.PointRegistry;
+import dev.postage.agent.collect.rows.RowRegistry;
 import dev.postage.agent.collect.snapshot.RequestThreads;
 import dev.postage.agent.collect.snapshot.SnapshotRecorder;
 import dev.postage.agent.collect.totals.CodeUse;
@@ -34,7 +34,7 @@ public final class RequestCosts {
     private static final long QUIET_MS = 50;
 
     final CounterTotals sums;
-    final PointRegistry points;
+    final RowRegistry rowRegistry;
     final RequestThreads threads;
     final TestSlices tests;
     private final BackgroundCosts background;
@@ -52,15 +52,15 @@ public final class RequestCosts {
     /** @param rowsAsThreads whether snapshots list each row as a thread even without call paths */
     RequestCosts(
             CounterTotals sums,
-            PointRegistry points,
-            SnapshotRecorder marks,
+            RowRegistry rowRegistry,
+            SnapshotRecorder recorder,
             boolean rowsAsThreads,
             LiveSnapshots snapshots) {
         this.sums = sums;
-        this.points = points;
-        this.threads = marks.withRequests(rowsAsThreads);
+        this.rowRegistry = rowRegistry;
+        this.threads = recorder.withRequests(rowsAsThreads);
         this.tests = new TestSlices(sums, threads);
-        this.background = new BackgroundCosts(sums, marks.ended);
+        this.background = new BackgroundCosts(sums, recorder.ended);
         this.rowsAsThreads = rowsAsThreads;
         this.snapshots = snapshots;
         this.incomplete = InvocationCost.zero(sums.width());
@@ -69,24 +69,24 @@ public final class RequestCosts {
     /**
      * The current thread begins a request.
      *
-     * @param point its delivery point, or null
+     * @param statistics its delivery point, or null
      */
-    TrackedRequest begin(PostageThread state, ServiceCounts.Kind kind, InvocationStatistics point) {
+    TrackedRequest begin(PostageThread state, ServiceCounts.Kind kind, InvocationStatistics statistics) {
         if (sinceMs == 0) {
             endStartup();
         }
-        TrackedRequest request = new TrackedRequest(this, kind, point);
+        TrackedRequest request = new TrackedRequest(this, kind, statistics);
         request.guessed = kind == ServiceCounts.Kind.HANDLER;
         HookedCall.begun(state, request);
-        PostageSlice slice = new PostageSlice(state, request, point);
+        PostageSlice slice = new PostageSlice(state, request, statistics);
         slice.initial = true;
         enter(state, slice);
         return request;
     }
 
     /** The current thread enters a test or delivery point. Returns whether that has begun a request. */
-    boolean entersPoint(PostageThread state, InvocationStatistics point, boolean suspends) {
-        if (point.kind == ServiceCounts.Kind.TEST) {
+    boolean entersRow(PostageThread state, InvocationStatistics statistics, boolean suspends) {
+        if (statistics.kind == ServiceCounts.Kind.TEST) {
             snapshots.testBegins();
             PostageRequests.following = true;
             tests.settleWaiting();
@@ -94,13 +94,13 @@ public final class RequestCosts {
         }
         if (suspends || (state.request() != null && !state.request().guessed)) {
             endStartup();
-            // under load, a row needs counters of its own, which a nested point lacks
+            // under load, a row needs counters of its own, which a nested row lacks
             if (rowsAsThreads && PostageRequests.splitsRows && state.request() instanceof TrackedRequest request) {
-                request.enters(state.requestSlice, point.name(), true);
+                request.enters(state.requestSlice, statistics.name(), true);
             }
             return false;
         }
-        begin(state, point.kind, point);
+        begin(state, statistics.kind, statistics);
         return true;
     }
 
@@ -125,7 +125,7 @@ public final class RequestCosts {
     }
 
     private void enter(PostageThread state, PostageSlice slice) {
-        state.allocatedBytesUnknown |= slice.point == null || rowsAsThreads;
+        state.allocatedBytesUnknown |= slice.statistics == null || rowsAsThreads;
         if (state.callTree == null) {
             sheets(slice).lend(state, slice);
         }
@@ -140,7 +140,7 @@ public final class RequestCosts {
     void leave(PostageThread state, PostageSlice slice, boolean thrown) {
 
         try {
-            if (slice.point != null) {
+            if (slice.statistics != null) {
                 finishDelivery((TrackedRequest) slice.request, thrown);
             }
             if (slice.sheet != null) {
@@ -192,9 +192,11 @@ public final class RequestCosts {
 
     private void charge(PostageThread state, PostageSlice slice, TrackedRequest request, boolean thrown) {
         boolean inTest = outermost(slice).around != null;
-        // the marks of deliveries compare real threads, and a program with a guessed handler may be no service at all
-        boolean staysOnThread =
-                inTest || (!rowsAsThreads && (slice.point != null || request.guessed || PostageDeliveries.marked));
+        // the checkpoints of deliveries compare real threads, and a program with a guessed handler may be no service at
+        // all
+        boolean staysOnThread = inTest
+                || (!rowsAsThreads
+                        && (slice.statistics != null || request.guessed || PostageDeliveries.takesSnapshots));
         boolean withCounters = !staysOnThread && (rowsAsThreads || slice.tree != null);
         InvocationCost cost;
         if (slice.tree != null) {
@@ -220,7 +222,7 @@ public final class RequestCosts {
 
     private InvocationCost drainToThread(PostageThread state, PostageSlice slice) {
         PostageSheet ofTest = outermost(slice).around == null ? null : outermost(slice).outerSheet;
-        return sums.drain(slice.sheet, ofTest == null ? SheetPool.inPoints(state) : ofTest);
+        return sums.drain(slice.sheet, ofTest == null ? SheetPool.inRows(state) : ofTest);
     }
 
     private InvocationCost drain(PostageSlice slice) {
@@ -250,15 +252,15 @@ public final class RequestCosts {
     /**
      * Waits until no other thread has worked for a request for a moment, because a server sends its response before it is done.
      *
-     * @param atMark whether this is for the mark of a delivery, which can wait for two seconds, rather than for the exit
+     * @param atCheckpoint whether this is for the checkpoint of a delivery, which can wait for two seconds, rather than for the exit
      */
-    void awaitIdle(boolean atMark) {
-        if (atMark && !rowsAsThreads) {
+    void awaitIdle(boolean atCheckpoint) {
+        if (atCheckpoint && !rowsAsThreads) {
             return;
         }
-        long deadline = System.nanoTime() + (atMark ? LONGEST_WAIT_NS : LONGEST_WAIT_NS / 10);
+        long deadline = System.nanoTime() + (atCheckpoint ? LONGEST_WAIT_NS : LONGEST_WAIT_NS / 10);
         try {
-            while ((busyThreads() > 0 || sliceEnded || (!atMark && tests.anyOpen()))
+            while ((busyThreads() > 0 || sliceEnded || (!atCheckpoint && tests.anyOpen()))
                     && System.nanoTime() - deadline < 0) {
                 sliceEnded = false;
                 Thread.sleep(QUIET_MS);

@@ -6,7 +6,7 @@ import dev.postage.agent.boot.PostageSheet;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.collect.rows.CodeCountsBuilder;
 import dev.postage.agent.collect.rows.InvocationStatistics;
-import dev.postage.agent.collect.rows.PointRegistry;
+import dev.postage.agent.collect.rows.RowRegistry;
 import dev.postage.agent.collect.totals.CounterTotals;
 import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.collect.totals.SheetPool;
@@ -18,19 +18,21 @@ import dev.postage.agent.collect.totals.SheetPool;
  */
 public final class SetUpCosts {
     private final CounterTotals sums;
-    private final PointRegistry points;
+    private final RowRegistry rowRegistry;
     private final SheetPool sheets = new SheetPool();
     private final PostageSheet drained = new PostageSheet(false);
 
-    SetUpCosts(CounterTotals sums, PointRegistry points) {
+    SetUpCosts(CounterTotals sums, RowRegistry rowRegistry) {
         this.sums = sums;
-        this.points = points;
+        this.rowRegistry = rowRegistry;
     }
 
     /** The current thread enters the method at this slot of a class's page. */
     public void enters(PostageThread state, int classNumber, int method, Object self, boolean container) {
         PostageExecution execution = new PostageExecution(
-                container ? points.container(classNumber, method, self) : points.point(classNumber, method, self, null),
+                container
+                        ? rowRegistry.container(classNumber, method, self)
+                        : rowRegistry.statistics(classNumber, method, self, null),
                 null);
         execution.container = container;
         sheets.lend(state, execution);
@@ -52,13 +54,13 @@ public final class SetUpCosts {
         PostagePages.use(state, ofRequest);
         sheets.takeBack(execution);
         if (!thrown && !execution.startsOnce) {
-            ((InvocationStatistics) execution.point).add(InvocationCosts.observed(execution, cost, false), false);
+            ((InvocationStatistics) execution.statistics).add(InvocationCosts.observed(execution, cost, false), false);
         }
     }
 
     void addTo(CodeCountsBuilder code) {
-        for (InvocationStatistics point : points.all()) {
-            point.addAsSetUp(code);
+        for (InvocationStatistics statistics : rowRegistry.all()) {
+            statistics.addAsSetUp(code);
         }
     }
 }

@@ -48,10 +48,10 @@ final class TestSlices {
             }
         }
         if (slice.tree == null) {
-            charge(slice, sums.drain(slice.sheet, SheetPool.inPoints(state)));
+            charge(slice, sums.drain(slice.sheet, SheetPool.inRows(state)));
         } else {
             charge(slice, sums.of(slice.tree, CounterTotals.ALL_CLASSES));
-            threads.add(ServiceCounts.THREAD_PREFIX + ((TestRun) slice.test).point.name(), List.of(slice));
+            threads.add(ServiceCounts.THREAD_PREFIX + ((TestRun) slice.test).statistics.name(), List.of(slice));
         }
         return true;
     }
@@ -83,7 +83,7 @@ final class TestSlices {
         for (PostageThread state : PostageThreads.all()) {
             for (PostageExecution each = state.currentInvocation; each != null; each = each.around) {
                 if (each.test instanceof TestRun run && chargeAbandoned(state, each, run)) {
-                    run.point.handedOver.unfinished = true;
+                    run.statistics.handedOver.unfinished = true;
                 } else if (each instanceof PostageSlice slice && (slice.test != null || slice.isBackground())) {
                     sums.background.adopt(slice, CodeUse.NONE);
                 }

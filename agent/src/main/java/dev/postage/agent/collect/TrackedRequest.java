@@ -186,7 +186,7 @@ final class TrackedRequest extends PostageRequest implements Request {
     private void addToRow(InvocationCost cost, InvocationCost handedOver) {
         if (row == null) {
             String path = route == null ? NO_ROUTE : route;
-            row = costs.points.row(
+            row = costs.rowRegistry.row(
                     kind, method == null ? path : method.concat(" ").concat(path), failed);
         }
         if (nested) {

@@ -20,8 +20,8 @@ final class CodeBlock {
         for (CodeCounts.Unit unit : code.units()) {
             write(unit, payload);
         }
-        for (CodeCounts.Point point : code.points()) {
-            write(point, payload);
+        for (CodeCounts.Details details : code.tests()) {
+            write(details, payload);
         }
     }
 
@@ -38,12 +38,12 @@ final class CodeBlock {
         }
     }
 
-    static void write(CodeCounts.Point point, BlockOutput payload) {
-        write(point.firstOneTime(), payload);
-        write(point.laterOneTime(), payload);
-        write(point.uses(), payload);
-        payload.number(point.arguments());
-        payload.text(point.problem());
+    static void write(CodeCounts.Details details, BlockOutput payload) {
+        write(details.firstOneTime(), payload);
+        write(details.laterOneTime(), payload);
+        write(details.uses(), payload);
+        payload.number(details.arguments());
+        payload.text(details.problem());
     }
 
     static void write(List<CodeCounts.Use> uses, BlockOutput payload) {
@@ -56,14 +56,14 @@ final class CodeBlock {
         }
     }
 
-    private static void write(PointCounts.Cost cost, BlockOutput payload) {
+    private static void write(TestCounts.Cost cost, BlockOutput payload) {
         payload.number(cost.instructions());
         payload.number(cost.blocks());
         payload.number(cost.bytes());
     }
 
-    /** @param points how many points the file has */
-    static CodeCounts read(BlockInput payload, int points) throws CountsFormatException {
+    /** @param testCount how many tests the file has */
+    static CodeCounts read(BlockInput payload, int testCount) throws CountsFormatException {
         List<CodeCounts.ClassFile> files = new ArrayList<>();
         for (int left = payload.count("class files", 2); left > 0; left--) {
             files.add(new CodeCounts.ClassFile(payload.octet("a kind of class") != 0, payload.bytes("a class file")));
@@ -72,15 +72,15 @@ final class CodeBlock {
         for (int left = payload.count("methods and libraries", 3); left > 0; left--) {
             units.add(unit(payload));
         }
-        List<CodeCounts.Point> details = new ArrayList<>();
-        for (int left = points; left > 0; left--) {
-            details.add(point(payload, units.size()));
+        List<CodeCounts.Details> details = new ArrayList<>();
+        for (int left = testCount; left > 0; left--) {
+            details.add(details(payload, units.size()));
         }
         return new CodeCounts(files, units, details);
     }
 
-    static CodeCounts.Point point(BlockInput payload, int units) throws CountsFormatException {
-        return new CodeCounts.Point(
+    static CodeCounts.Details details(BlockInput payload, int units) throws CountsFormatException {
+        return new CodeCounts.Details(
                 cost(payload),
                 cost(payload),
                 uses(payload, units),
@@ -107,8 +107,8 @@ final class CodeBlock {
         return uses;
     }
 
-    private static PointCounts.Cost cost(BlockInput payload) throws CountsFormatException {
-        return new PointCounts.Cost(payload.number("instructions"), payload.number("blocks"), payload.number("bytes"));
+    private static TestCounts.Cost cost(BlockInput payload) throws CountsFormatException {
+        return new TestCounts.Cost(payload.number("instructions"), payload.number("blocks"), payload.number("bytes"));
     }
 
     static int below(long limit, BlockInput payload, String what) throws CountsFormatException {

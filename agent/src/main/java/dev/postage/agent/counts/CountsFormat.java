@@ -22,44 +22,44 @@ package dev.postage.agent.counts;
  *   4     methods      count, then count x (class, name text, descriptor text);
  *                      class is varint 0 for "the class of the method before", else varint 1 and the class name text
  *   5     types        count, then count x name text
- *   6     snapshot     mark code (1 octet), delivery number, count, then count x thread; one block for each snapshot
+ *   6     snapshot     checkpoint code (1 octet), delivery number, count, then count x thread; one block for each snapshot
  *   7     call paths   thread name text, count, then count x (caller step, method, instructions, blocks, bytes); one block
  *                      for each name, and none where counts were not kept by path
  *   8     deliverers   count, then count x thread name text; none where no thread entered a delivery point
- *   9     points       count, then count x (name text of the class that ran it, class name text, name text, descriptor text,
+ *   9     tests        count, then count x (name text of the class that ran it, class name text, name text, descriptor text,
  *                      runs, runs ended by an exception, instructions, blocks and bytes of the first run, of all others
  *                      together, and the lowest and the highest among these); none where costs of delivery points were not told apart
  *   10    handovers    tasks, dispatches; belongs to the last snapshot before it, and is left out if both are 0
- *   11    source names one text for each point of block 9, which comes before it; left out if all are the method names
+ *   11    source names one text for each test of block 9, which comes before it; left out if all are the method names
  *   12    metrics      count, then count x (label text, problem text); left out if there is no extra metric
  *   13    extra counts count, then count x (row step, count, then count x (metric step, value)); comes after block 12 and belongs
  *                      to the last block 6, 7 or 9 before it; left out if all values are 0. The rows of a snapshot are the methods
- *                      of all its threads, those of call paths the three marks of each path, those of points the four costs of each
+ *                      of all its threads, those of call paths the three checkpoints of each path, those of tests the four costs of each
  *   14    items        for each thread of the last snapshot before it: count, then count x (metric, name text, value); comes after
  *                      block 12, and is left out if no thread has any
  *   15    live memory  count, then count x (type name text, objects, bytes); then 0, or 1 and the blocks and bytes of direct memory;
  *                      left out if it was not measured
  *   16    mixes        one number for each method of block 4, which comes before it: the bits of its {@link InstructionMix}
- *   17    point items  for each point of block 9: the items of its first run, then those of its later runs, each as a list of block 14;
- *                      comes after blocks 9 and 12, and is left out if no point has any
+ *   17    test items   for each test of block 9: the items of its first run, then those of its later runs, each as a list of block 14;
+ *                      comes after blocks 9 and 12, and is left out if no test has any
  *   18    code         count, then count x (1 octet: whether of tests, length, class file); count, then count x unit; then for each
- *                      point of block 9: instructions, blocks and bytes of one-time work in its first run and in its later runs,
+ *                      test of block 9: instructions, blocks and bytes of one-time work in its first run and in its later runs,
  *                      count, then count x (unit, instructions, blocks, bytes), largest argument, problem text.
  *                      A unit is the octet 0 and the three texts of a method, or the octet 1, a jar's name text and its digest
- *   19    service      since, until, 1 octet: whether running, busy threads; for each point of block 9: kind text, 1 octet: 1 if nested,
+ *   19    service      since, until, 1 octet: whether running, busy threads; for each test of block 9: kind text, 1 octet: 1 if nested,
  *                      plus 2 if continued, two costs; count, then count x (name text, cost). A cost is instructions, blocks, bytes, count, then
  *                      count x (metric, value), and a list of block 14. Comes after blocks 9 and 12; left out if no request began
- *   20    handed over  for each point of block 9: 0 unless it is a test whose work was followed to other threads; else 1, or 2 if
+ *   20    handed over  for each test of block 9: 0 unless it is a test whose work was followed to other threads; else 1, or 2 if
  *                      that work is unfinished, four costs as in block 19, and details as in block 18. Comes after blocks 12 and
  *                      18; left out if all are 0
- *   21    one-time     for each point of block 9: the one-time work of block 18 with all its metrics, as two costs of block 19; then the
+ *   21    one-time     for each test of block 9: the one-time work of block 18 with all its metrics, as two costs of block 19; then the
  *                      same for its details in block 20, if it has any. Comes after those blocks; left out if block 12 or 18 is
- *   22    inclusive    for each point of block 9, and then for its details in block 20: count, then count x (method,
+ *   22    inclusive    for each test of block 9, and then for its details in block 20: count, then count x (method,
  *                      entries, instructions, blocks, count, then count x (event text, number)). Methods are numbered
  *                      from 0 as they appear, and a new number is followed by three texts. Left out if all are empty
  *   23    resources    count, then count x (name text, 0 if it was not read or else its digest plus 1). Comes after
  *                      blocks 20 to 22; left out if resources were not recorded
- *   24    production   for each point of block 9, its scaffolding: four costs of block 19, and a list of units as in
+ *   24    production   for each test of block 9, its scaffolding: four costs of block 19, and a list of units as in
  *                      block 18. Then count, and count x set-up method: four texts as in block 9, later runs, four
  *                      costs, details as in blocks 18, 21 and 22, and its scaffolding. Then a list of block 22 for
  *                      other threads. Comes after blocks 20 to 23; left out if methods were not totalled
@@ -103,7 +103,7 @@ final class CountsFormat {
     static final int SNAPSHOT = 6;
     static final int PATHS = 7;
     static final int DELIVERERS = 8;
-    static final int POINTS = 9;
+    static final int TESTS = 9;
     static final int HANDOVERS = 10;
     static final int SOURCE_NAMES = 11;
     static final int METRICS = 12;
@@ -111,7 +111,7 @@ final class CountsFormat {
     static final int ITEMS = 14;
     static final int LIVE_MEMORY = 15;
     static final int MIXES = 16;
-    static final int POINT_ITEMS = 17;
+    static final int TEST_ITEMS = 17;
     static final int CODE = 18;
     static final int SERVICE = 19;
     static final int HANDED_OVER = 20;

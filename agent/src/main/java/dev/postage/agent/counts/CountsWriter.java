@@ -71,7 +71,7 @@ public final class CountsWriter {
             file.extraCounts(counts.paths().get(i).extra(), metrics);
         }
         deliverers(counts.deliverers());
-        new PointWriter(file).write(counts.points(), metrics);
+        new TestCountsWriter(file).write(counts.tests(), metrics);
         code(counts);
         service(counts);
         liveMemory(counts);

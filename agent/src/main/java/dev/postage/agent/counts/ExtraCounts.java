@@ -12,7 +12,7 @@ import java.util.TreeMap;
  */
 final class ExtraCounts {
     /** The first run, the later ones, the lowest and the highest. */
-    static final int COSTS_PER_POINT = 4;
+    static final int COSTS_PER_TEST = 4;
 
     private ExtraCounts() {}
 
@@ -30,11 +30,11 @@ final class ExtraCounts {
     }
 
     /** The rows of delivery points that have extra metrics, in order. */
-    static Map<Integer, List<MetricCount>> of(List<PointCounts> points) {
+    static Map<Integer, List<MetricCount>> of(List<TestCounts> tests) {
         Map<Integer, List<MetricCount>> rows = new TreeMap<>();
         int row = 0;
-        for (PointCounts point : points) {
-            for (PointCounts.Cost cost : List.of(point.first(), point.later(), point.lowest(), point.highest())) {
+        for (TestCounts test : tests) {
+            for (TestCounts.Cost cost : List.of(test.first(), test.later(), test.lowest(), test.highest())) {
                 put(rows, row++, cost.extra());
             }
         }
@@ -124,29 +124,29 @@ final class ExtraCounts {
             }
             threads.add(thread.with(methods, thread.items()));
         }
-        return new Snapshot(snapshot.mark(), threads, snapshot.handovers());
+        return new Snapshot(snapshot.checkpoint(), threads, snapshot.handovers());
     }
 
-    static List<PointCounts> addedTo(List<PointCounts> points, Map<Integer, List<MetricCount>> rows) {
-        List<PointCounts> result = new ArrayList<>();
-        for (PointCounts point : points) {
-            int row = COSTS_PER_POINT * result.size();
-            result.add(new PointCounts(
-                    point.className(),
-                    point.method(),
-                    point.runs(),
-                    point.thrown(),
-                    addedTo(point.first(), rows, row),
-                    addedTo(point.later(), rows, row + 1),
-                    addedTo(point.lowest(), rows, row + 2),
-                    addedTo(point.highest(), rows, row + 3),
-                    point.sourceName()));
+    static List<TestCounts> addedTo(List<TestCounts> tests, Map<Integer, List<MetricCount>> rows) {
+        List<TestCounts> result = new ArrayList<>();
+        for (TestCounts test : tests) {
+            int row = COSTS_PER_TEST * result.size();
+            result.add(new TestCounts(
+                    test.className(),
+                    test.method(),
+                    test.runs(),
+                    test.thrown(),
+                    addedTo(test.first(), rows, row),
+                    addedTo(test.later(), rows, row + 1),
+                    addedTo(test.lowest(), rows, row + 2),
+                    addedTo(test.highest(), rows, row + 3),
+                    test.sourceName()));
         }
         return result;
     }
 
-    private static PointCounts.Cost addedTo(PointCounts.Cost cost, Map<Integer, List<MetricCount>> rows, int row) {
-        return new PointCounts.Cost(
+    private static TestCounts.Cost addedTo(TestCounts.Cost cost, Map<Integer, List<MetricCount>> rows, int row) {
+        return new TestCounts.Cost(
                 cost.instructions(), cost.blocks(), cost.bytes(), rows.getOrDefault(row, List.of()), cost.items());
     }
 }

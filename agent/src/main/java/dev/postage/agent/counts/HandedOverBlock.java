@@ -13,8 +13,8 @@ final class HandedOverBlock {
     private HandedOverBlock() {}
 
     static boolean isNeeded(CodeCounts code) {
-        for (CodeCounts.Point point : code.points()) {
-            if (point.handedOver().isPresent()) {
+        for (CodeCounts.Details details : code.tests()) {
+            if (details.handedOver().isPresent()) {
                 return true;
             }
         }
@@ -22,9 +22,9 @@ final class HandedOverBlock {
     }
 
     static void write(CodeCounts code, BlockOutput payload) {
-        for (CodeCounts.Point point : code.points()) {
-            if (point.handedOver().isPresent()) {
-                write(point.handedOver().get(), payload);
+        for (CodeCounts.Details details : code.tests()) {
+            if (details.handedOver().isPresent()) {
+                write(details.handedOver().get(), payload);
             } else {
                 payload.number(ABSENT);
             }
@@ -42,11 +42,11 @@ final class HandedOverBlock {
 
     /** Adds the block to the code of a file with this many extra metrics. */
     static CodeCounts read(BlockInput payload, CodeCounts code, int metrics) throws CountsFormatException {
-        List<CodeCounts.Point> points = new ArrayList<>();
-        for (CodeCounts.Point point : code.points()) {
-            points.add(point.with(work(payload, code.units().size(), metrics)));
+        List<CodeCounts.Details> tests = new ArrayList<>();
+        for (CodeCounts.Details details : code.tests()) {
+            tests.add(details.with(work(payload, code.units().size(), metrics)));
         }
-        return new CodeCounts(code.classFiles(), code.units(), points);
+        return new CodeCounts(code.classFiles(), code.units(), tests);
     }
 
     private static Optional<CodeCounts.HandedOver> work(BlockInput payload, int units, int metrics)
@@ -59,7 +59,7 @@ final class HandedOverBlock {
                         ServiceBlock.cost(payload, metrics),
                         ServiceBlock.cost(payload, metrics),
                         ServiceBlock.cost(payload, metrics),
-                        CodeBlock.point(payload, units),
+                        CodeBlock.details(payload, units),
                         state == UNFINISHED));
     }
 }

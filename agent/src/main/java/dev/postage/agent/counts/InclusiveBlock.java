@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Writes and reads the block that holds each point's {@link InclusiveCost}s. A name is spelled out at its first use. */
+/** Writes and reads the block that holds each test's {@link InclusiveCost}s. A name is spelled out at its first use. */
 final class InclusiveBlock {
     private InclusiveBlock() {}
 
     static boolean isNeeded(CodeCounts code) {
-        for (CodeCounts.Point point : code.points()) {
-            if (!point.inclusive().isEmpty()
-                    || (point.handedOver().isPresent()
-                            && !point.handedOver().get().details().inclusive().isEmpty())) {
+        for (CodeCounts.Details details : code.tests()) {
+            if (!details.inclusive().isEmpty()
+                    || (details.handedOver().isPresent()
+                            && !details.handedOver().get().details().inclusive().isEmpty())) {
                 return true;
             }
         }
@@ -24,10 +24,10 @@ final class InclusiveBlock {
 
     static void write(CodeCounts code, BlockOutput payload) {
         Map<List<String>, Integer> names = new HashMap<>();
-        for (CodeCounts.Point point : code.points()) {
-            write(point.inclusive(), names, payload);
-            if (point.handedOver().isPresent()) {
-                write(point.handedOver().get().details().inclusive(), names, payload);
+        for (CodeCounts.Details details : code.tests()) {
+            write(details.inclusive(), names, payload);
+            if (details.handedOver().isPresent()) {
+                write(details.handedOver().get().details().inclusive(), names, payload);
             }
         }
     }
@@ -60,21 +60,21 @@ final class InclusiveBlock {
     /** Adds the block to the code of a file. */
     static CodeCounts read(BlockInput payload, CodeCounts code) throws CountsFormatException {
         List<MethodName> names = new ArrayList<>();
-        List<CodeCounts.Point> points = new ArrayList<>();
-        for (CodeCounts.Point point : code.points()) {
-            points.add(read(payload, point, names));
+        List<CodeCounts.Details> tests = new ArrayList<>();
+        for (CodeCounts.Details details : code.tests()) {
+            tests.add(read(payload, details, names));
         }
-        return new CodeCounts(code.classFiles(), code.units(), points);
+        return new CodeCounts(code.classFiles(), code.units(), tests);
     }
 
-    private static CodeCounts.Point read(BlockInput payload, CodeCounts.Point point, List<MethodName> names)
+    private static CodeCounts.Details read(BlockInput payload, CodeCounts.Details details, List<MethodName> names)
             throws CountsFormatException {
         List<InclusiveCost> costs = costs(payload, names);
-        Optional<CodeCounts.HandedOver> work = point.handedOver();
+        Optional<CodeCounts.HandedOver> work = details.handedOver();
         if (work.isPresent()) {
             work = Optional.of(work.get().with(read(payload, work.get().details(), names)));
         }
-        return point.with(work).with(costs);
+        return details.with(work).with(costs);
     }
 
     static List<InclusiveCost> costs(BlockInput payload, List<MethodName> names) throws CountsFormatException {

@@ -17,10 +17,10 @@ final class ItemCounts {
         return false;
     }
 
-    /** Whether any point has items. */
-    static boolean any(List<PointCounts> points) {
-        for (PointCounts point : points) {
-            if (!point.first().items().isEmpty() || !point.later().items().isEmpty()) {
+    /** Whether any test has items. */
+    static boolean any(List<TestCounts> tests) {
+        for (TestCounts test : tests) {
+            if (!test.first().items().isEmpty() || !test.later().items().isEmpty()) {
                 return true;
             }
         }
@@ -34,11 +34,11 @@ final class ItemCounts {
         }
     }
 
-    /** Writes the payload for points. */
-    static void write(List<PointCounts> points, BlockOutput payload) {
-        for (PointCounts point : points) {
-            writeList(point.first().items(), payload);
-            writeList(point.later().items(), payload);
+    /** Writes the payload for tests. */
+    static void write(List<TestCounts> tests, BlockOutput payload) {
+        for (TestCounts test : tests) {
+            writeList(test.first().items(), payload);
+            writeList(test.later().items(), payload);
         }
     }
 
@@ -57,15 +57,15 @@ final class ItemCounts {
         for (ThreadCounts thread : snapshot.threads()) {
             threads.add(thread.with(thread.methods(), readList(payload, metrics)));
         }
-        return new Snapshot(snapshot.mark(), threads, snapshot.handovers());
+        return new Snapshot(snapshot.checkpoint(), threads, snapshot.handovers());
     }
 
-    /** Reads the payload, and returns the points with their items. */
-    static List<PointCounts> addedTo(List<PointCounts> points, BlockInput payload, int metrics)
+    /** Reads the payload, and returns the tests with their items. */
+    static List<TestCounts> addedTo(List<TestCounts> tests, BlockInput payload, int metrics)
             throws CountsFormatException {
-        List<PointCounts> result = new ArrayList<>();
-        for (PointCounts point : points) {
-            result.add(point.withItems(readList(payload, metrics), readList(payload, metrics)));
+        List<TestCounts> result = new ArrayList<>();
+        for (TestCounts test : tests) {
+            result.add(test.withItems(readList(payload, metrics), readList(payload, metrics)));
         }
         return result;
     }

@@ -4,41 +4,42 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes and reads the block that holds each point's one-time work in all metrics. {@link CodeBlock} has only the standard ones. */
+/** Writes and reads the block that holds each test's one-time work in all metrics. {@link CodeBlock} has only the standard ones. */
 final class OneTimeBlock {
     private OneTimeBlock() {}
 
     static void write(CodeCounts code, BlockOutput payload) {
-        for (CodeCounts.Point point : code.points()) {
-            write(point, payload);
+        for (CodeCounts.Details details : code.tests()) {
+            write(details, payload);
         }
     }
 
-    static void write(CodeCounts.Point point, BlockOutput payload) {
-        ServiceBlock.write(point.firstOneTime(), payload);
-        ServiceBlock.write(point.laterOneTime(), payload);
-        if (point.handedOver().isPresent()) {
-            write(point.handedOver().get().details(), payload);
+    static void write(CodeCounts.Details details, BlockOutput payload) {
+        ServiceBlock.write(details.firstOneTime(), payload);
+        ServiceBlock.write(details.laterOneTime(), payload);
+        if (details.handedOver().isPresent()) {
+            write(details.handedOver().get().details(), payload);
         }
     }
 
     /** Adds the block to the code of a file with this many extra metrics. */
     static CodeCounts read(BlockInput payload, CodeCounts code, int metrics) throws CountsFormatException {
-        List<CodeCounts.Point> points = new ArrayList<>();
-        for (CodeCounts.Point point : code.points()) {
-            points.add(read(payload, point, metrics));
+        List<CodeCounts.Details> tests = new ArrayList<>();
+        for (CodeCounts.Details details : code.tests()) {
+            tests.add(read(payload, details, metrics));
         }
-        return new CodeCounts(code.classFiles(), code.units(), points);
+        return new CodeCounts(code.classFiles(), code.units(), tests);
     }
 
-    static CodeCounts.Point read(BlockInput payload, CodeCounts.Point point, int metrics) throws CountsFormatException {
-        PointCounts.Cost first = ServiceBlock.cost(payload, metrics);
-        PointCounts.Cost later = ServiceBlock.cost(payload, metrics);
-        Optional<CodeCounts.HandedOver> work = point.handedOver();
+    static CodeCounts.Details read(BlockInput payload, CodeCounts.Details details, int metrics)
+            throws CountsFormatException {
+        TestCounts.Cost first = ServiceBlock.cost(payload, metrics);
+        TestCounts.Cost later = ServiceBlock.cost(payload, metrics);
+        Optional<CodeCounts.HandedOver> work = details.handedOver();
         if (work.isPresent()) {
             work = Optional.of(work.get().with(read(payload, work.get().details(), metrics)));
         }
-        return new CodeCounts.Point(
-                first, later, point.uses(), point.arguments(), point.problem(), work, point.inclusive());
+        return new CodeCounts.Details(
+                first, later, details.uses(), details.arguments(), details.problem(), work, details.inclusive());
     }
 }

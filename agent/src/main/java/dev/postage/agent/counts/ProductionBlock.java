@@ -21,18 +21,18 @@ final class ProductionBlock {
 
     static void write(ProductionCounts counts, BlockOutput payload) {
         Map<List<String>, Integer> names = new HashMap<>();
-        for (ProductionCounts.Scaffolding point : counts.points()) {
-            write(point, payload);
+        for (ProductionCounts.Scaffolding ofTest : counts.tests()) {
+            write(ofTest, payload);
         }
         payload.number(counts.setUps().size());
         for (ProductionCounts.SetUp setUp : counts.setUps()) {
-            PointCounts point = setUp.counts();
-            payload.text(point.className());
-            payload.text(point.method().className());
-            payload.name(point.method().name());
-            payload.text(point.method().descriptor());
-            payload.number(point.runs() - 1);
-            write(payload, point.first(), point.later(), point.lowest(), point.highest());
+            TestCounts test = setUp.counts();
+            payload.text(test.className());
+            payload.text(test.method().className());
+            payload.name(test.method().name());
+            payload.text(test.method().descriptor());
+            payload.number(test.runs() - 1);
+            write(payload, test.first(), test.later(), test.lowest(), test.highest());
             CodeBlock.write(setUp.details(), payload);
             OneTimeBlock.write(setUp.details(), payload);
             InclusiveBlock.write(setUp.details().inclusive(), names, payload);
@@ -46,8 +46,8 @@ final class ProductionBlock {
         CodeBlock.write(work.uses(), payload);
     }
 
-    private static void write(BlockOutput payload, PointCounts.Cost... costs) {
-        for (PointCounts.Cost cost : costs) {
+    private static void write(BlockOutput payload, TestCounts.Cost... costs) {
+        for (TestCounts.Cost cost : costs) {
             ServiceBlock.write(cost, payload);
         }
     }
@@ -55,16 +55,16 @@ final class ProductionBlock {
     /** Adds the block to the code of a file with this many extra metrics. */
     static CodeCounts read(BlockInput payload, CodeCounts code, int metrics) throws CountsFormatException {
         ProductionBlock block = new ProductionBlock(payload, code.units().size(), metrics);
-        List<ProductionCounts.Scaffolding> points = new ArrayList<>();
-        while (points.size() < code.points().size()) {
-            points.add(block.scaffolding());
+        List<ProductionCounts.Scaffolding> tests = new ArrayList<>();
+        while (tests.size() < code.tests().size()) {
+            tests.add(block.scaffolding());
         }
         List<ProductionCounts.SetUp> setUps = new ArrayList<>();
         for (int left = payload.count("set-up methods", 5); left > 0; left--) {
             setUps.add(block.setUp());
         }
-        ProductionCounts counts = new ProductionCounts(points, setUps, InclusiveBlock.costs(payload, block.names));
-        return new CodeCounts(code.classFiles(), code.units(), code.points(), code.resources(), Optional.of(counts));
+        ProductionCounts counts = new ProductionCounts(tests, setUps, InclusiveBlock.costs(payload, block.names));
+        return new CodeCounts(code.classFiles(), code.units(), code.tests(), code.resources(), Optional.of(counts));
     }
 
     private ProductionCounts.SetUp setUp() throws CountsFormatException {
@@ -72,8 +72,8 @@ final class ProductionBlock {
         MethodName method =
                 new MethodName(input.text("a class name"), input.text("a method name"), input.text("a descriptor"));
         return new ProductionCounts.SetUp(
-                new PointCounts(className, method, 1 + input.number("later runs"), 0, cost(), cost(), cost(), cost()),
-                OneTimeBlock.read(input, CodeBlock.point(input, units), metrics)
+                new TestCounts(className, method, 1 + input.number("later runs"), 0, cost(), cost(), cost(), cost()),
+                OneTimeBlock.read(input, CodeBlock.details(input, units), metrics)
                         .with(InclusiveBlock.costs(input, names)),
                 scaffolding());
     }
@@ -82,7 +82,7 @@ final class ProductionBlock {
         return new ProductionCounts.Scaffolding(cost(), cost(), cost(), cost(), CodeBlock.uses(input, units));
     }
 
-    private PointCounts.Cost cost() throws CountsFormatException {
+    private TestCounts.Cost cost() throws CountsFormatException {
         return ServiceBlock.cost(input, metrics);
     }
 }

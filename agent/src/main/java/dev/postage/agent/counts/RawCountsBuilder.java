@@ -16,7 +16,7 @@ final class RawCountsBuilder {
     private final List<Snapshot> snapshots = new ArrayList<>();
     private final List<PathCounts> paths = new ArrayList<>();
     private Optional<List<String>> deliverers = Optional.empty();
-    private Optional<List<PointCounts>> points = Optional.empty();
+    private Optional<List<TestCounts>> tests = Optional.empty();
     private Optional<List<CountedMetric>> metrics = Optional.empty();
     private Optional<LiveMemory> live = Optional.empty();
     private Optional<List<InstructionMix>> mixes = Optional.empty();
@@ -41,19 +41,19 @@ final class RawCountsBuilder {
                         .paths());
             case CountsFormat.DELIVERERS ->
                 deliverers = once(deliverers, texts(payload, "threads", "a thread name"), start);
-            case CountsFormat.POINTS -> points = once(points, points(payload), start);
+            case CountsFormat.TESTS -> tests = once(tests, tests(payload), start);
             case CountsFormat.HANDOVERS -> handovers(payload, start);
-            case CountsFormat.SOURCE_NAMES -> sourceNames(payload, present(points, "points", start));
+            case CountsFormat.SOURCE_NAMES -> sourceNames(payload, present(tests, "points", start));
             case CountsFormat.METRICS -> metrics = once(metrics, metrics(payload), start);
             case CountsFormat.EXTRA_COUNTS -> extraCounts(payload, start);
-            case CountsFormat.POINT_ITEMS -> pointItems(payload, start);
+            case CountsFormat.TEST_ITEMS -> testItems(payload, start);
             case CountsFormat.ITEMS -> items(payload, start);
             case CountsFormat.LIVE_MEMORY -> live = once(live, LiveMemory.read(payload), start);
             case CountsFormat.MIXES -> mixes = once(mixes, mixes(payload, start), start);
             case CountsFormat.CODE ->
                 code = once(
                         code,
-                        CodeBlock.read(payload, present(points, "points", start).size()),
+                        CodeBlock.read(payload, present(tests, "points", start).size()),
                         start);
             case CountsFormat.RESOURCES ->
                 code = Optional.of(present(code, "code", start).withResources(Optional.of(OwnResource.read(payload))));
@@ -81,7 +81,7 @@ final class RawCountsBuilder {
                         present(metrics, "metrics", start).size()));
             default -> payload.slice(payload.remaining());
         }
-        if (type == CountsFormat.SNAPSHOT || type == CountsFormat.PATHS || type == CountsFormat.POINTS) {
+        if (type == CountsFormat.SNAPSHOT || type == CountsFormat.PATHS || type == CountsFormat.TESTS) {
             extendable = type;
         }
         payload.expectEnd("a block of type " + type);
@@ -89,7 +89,8 @@ final class RawCountsBuilder {
 
     /** @param end offset of the end block, for the errors */
     RawCounts build(int end) throws CountsFormatException {
-        if (snapshots.isEmpty() || snapshots.get(snapshots.size() - 1).mark().kind() != Mark.Kind.EXIT) {
+        if (snapshots.isEmpty()
+                || snapshots.get(snapshots.size() - 1).checkpoint().kind() != Checkpoint.Kind.EXIT) {
             throw new CountsFormatException(end, "the last snapshot is not the one taken at exit");
         }
         return new RawCounts(
@@ -101,7 +102,7 @@ final class RawCountsBuilder {
                 snapshots,
                 paths,
                 deliverers.orElse(List.of()),
-                points.orElse(List.of()),
+                tests.orElse(List.of()),
                 metrics.orElse(List.of()),
                 live,
                 mixes.orElse(List.of()),
@@ -110,10 +111,10 @@ final class RawCountsBuilder {
     }
 
     private ServiceCounts service(BlockInput payload) throws CountsFormatException {
-        // a later block of points would no longer match
-        points = Optional.of(points.orElse(List.of()));
+        // a later block of tests would no longer match
+        tests = Optional.of(tests.orElse(List.of()));
         return ServiceBlock.read(
-                payload, points.get().size(), metrics.orElse(List.of()).size());
+                payload, tests.get().size(), metrics.orElse(List.of()).size());
     }
 
     private Snapshot snapshot(BlockInput payload, int start) throws CountsFormatException {
@@ -142,15 +143,15 @@ final class RawCountsBuilder {
         snapshots.add(ItemCounts.addedTo(removeLastSnapshot(start), payload, metricCount));
     }
 
-    private void pointItems(BlockInput payload, int start) throws CountsFormatException {
+    private void testItems(BlockInput payload, int start) throws CountsFormatException {
         int metricCount = present(metrics, "metrics", start).size();
-        points = Optional.of(ItemCounts.addedTo(present(points, "points", start), payload, metricCount));
+        tests = Optional.of(ItemCounts.addedTo(present(tests, "points", start), payload, metricCount));
     }
 
     private void handovers(BlockInput payload, int start) throws CountsFormatException {
         Snapshot last = removeLastSnapshot(start);
         Handovers handovers = new Handovers(payload.number("tasks"), payload.number("dispatches"));
-        snapshots.add(new Snapshot(last.mark(), last.threads(), handovers));
+        snapshots.add(new Snapshot(last.checkpoint(), last.threads(), handovers));
     }
 
     private void extraCounts(BlockInput payload, int start) throws CountsFormatException {
@@ -163,12 +164,12 @@ final class RawCountsBuilder {
             }
             case CountsFormat.PATHS -> {
                 PathCounts last = paths.remove(paths.size() - 1);
-                paths.add(last.withExtra(ExtraCounts.read(payload, PathCounts.MARKS * last.size(), columns)));
+                paths.add(last.withExtra(ExtraCounts.read(payload, PathCounts.CHECKPOINTS * last.size(), columns)));
             }
-            case CountsFormat.POINTS -> {
-                List<PointCounts> all = points.orElseThrow();
-                int rows = ExtraCounts.COSTS_PER_POINT * all.size();
-                points = Optional.of(ExtraCounts.addedTo(all, ExtraCounts.read(payload, rows, columns)));
+            case CountsFormat.TESTS -> {
+                List<TestCounts> all = tests.orElseThrow();
+                int rows = ExtraCounts.COSTS_PER_TEST * all.size();
+                tests = Optional.of(ExtraCounts.addedTo(all, ExtraCounts.read(payload, rows, columns)));
             }
             default -> throw new CountsFormatException(start, "extra counts that belong to no block");
         }
@@ -253,14 +254,14 @@ final class RawCountsBuilder {
         return before.get(before.size() - 1).className();
     }
 
-    private static List<PointCounts> points(BlockInput payload) throws CountsFormatException {
+    private static List<TestCounts> tests(BlockInput payload) throws CountsFormatException {
         int count = payload.count("delivery points", 18);
-        List<PointCounts> points = new ArrayList<>(count);
+        List<TestCounts> tests = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             String className = payload.text("the class of a delivery point");
             MethodName method = new MethodName(
                     payload.text("a class name"), payload.text("a method name"), payload.text("a descriptor"));
-            points.add(new PointCounts(
+            tests.add(new TestCounts(
                     className,
                     method,
                     payload.number("the runs of a delivery point"),
@@ -270,17 +271,17 @@ final class RawCountsBuilder {
                     cost(payload),
                     cost(payload)));
         }
-        return points;
+        return tests;
     }
 
-    private static void sourceNames(BlockInput payload, List<PointCounts> points) throws CountsFormatException {
-        for (int i = 0; i < points.size(); i++) {
-            points.set(i, points.get(i).named(payload.text("a source name")));
+    private static void sourceNames(BlockInput payload, List<TestCounts> tests) throws CountsFormatException {
+        for (int i = 0; i < tests.size(); i++) {
+            tests.set(i, tests.get(i).named(payload.text("a source name")));
         }
     }
 
-    private static PointCounts.Cost cost(BlockInput payload) throws CountsFormatException {
-        return new PointCounts.Cost(payload.number("instructions"), payload.number("blocks"), payload.number("bytes"));
+    private static TestCounts.Cost cost(BlockInput payload) throws CountsFormatException {
+        return new TestCounts.Cost(payload.number("instructions"), payload.number("blocks"), payload.number("bytes"));
     }
 
     private static List<String> texts(BlockInput payload, String all, String each) throws CountsFormatException {

@@ -29,7 +29,7 @@ final class ServiceBlock {
         }
     }
 
-    static void write(PointCounts.Cost cost, BlockOutput payload) {
+    static void write(TestCounts.Cost cost, BlockOutput payload) {
         payload.number(cost.instructions());
         payload.number(cost.blocks());
         payload.number(cost.bytes());
@@ -41,14 +41,14 @@ final class ServiceBlock {
         ItemCounts.writeList(cost.items(), payload);
     }
 
-    /** Reads the block of a file with this many points and extra metrics. */
-    static ServiceCounts read(BlockInput payload, int points, int metrics) throws CountsFormatException {
+    /** Reads the block of a file with this many rows and extra metrics. */
+    static ServiceCounts read(BlockInput payload, int testCount, int metrics) throws CountsFormatException {
         long sinceMs = payload.number("the time of the first request");
         long untilMs = payload.number("the time of the snapshot");
         boolean running = payload.octet("the state of the JVM") != 0;
         long busy = payload.number("busy threads");
         List<ServiceCounts.Row> rows = new ArrayList<>();
-        for (int left = points; left > 0; left--) {
+        for (int left = testCount; left > 0; left--) {
             rows.add(row(payload, metrics));
         }
         List<ServiceCounts.Background> background = new ArrayList<>();
@@ -76,8 +76,8 @@ final class ServiceBlock {
         throw new CountsFormatException(start, "the file is damaged: a row has an unknown kind");
     }
 
-    static PointCounts.Cost cost(BlockInput payload, int metrics) throws CountsFormatException {
-        return new PointCounts.Cost(
+    static TestCounts.Cost cost(BlockInput payload, int metrics) throws CountsFormatException {
+        return new TestCounts.Cost(
                 payload.number("instructions"),
                 payload.number("blocks"),
                 payload.number("bytes"),

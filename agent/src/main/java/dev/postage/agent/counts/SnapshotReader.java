@@ -16,24 +16,24 @@ final class SnapshotReader {
     }
 
     Snapshot snapshot() throws CountsFormatException {
-        Mark mark = new Mark(kind(), payload.number("the delivery of a mark"));
+        Checkpoint checkpoint = new Checkpoint(kind(), payload.number("the delivery of a checkpoint"));
         int count = payload.count("threads", 7);
         List<ThreadCounts> threads = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             threads.add(thread());
         }
-        return new Snapshot(mark, threads);
+        return new Snapshot(checkpoint, threads);
     }
 
-    private Mark.Kind kind() throws CountsFormatException {
+    private Checkpoint.Kind kind() throws CountsFormatException {
         int start = payload.position();
-        int code = payload.octet("the kind of a mark");
-        for (Mark.Kind kind : Mark.Kind.values()) {
+        int code = payload.octet("the kind of a checkpoint");
+        for (Checkpoint.Kind kind : Checkpoint.Kind.values()) {
             if (kind.code() == code) {
                 return kind;
             }
         }
-        throw new CountsFormatException(start, "unknown kind of mark " + code);
+        throw new CountsFormatException(start, "unknown kind of checkpoint " + code);
     }
 
     private ThreadCounts thread() throws CountsFormatException {

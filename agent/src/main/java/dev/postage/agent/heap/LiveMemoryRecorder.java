@@ -208,7 +208,7 @@ public final class LiveMemoryRecorder {
         }
         return Optional.of(
                 withStale.isPresent()
-                        ? StaleEntries.setApart(
+                        ? StaleEntries.separate(
                                 staleEntries, memory, withStale.get().ofProgram())
                         : memory);
     }

@@ -89,7 +89,7 @@ public final class StaleEntries {
      *
      * @param entries from {@link #release}, which came between the two measurements
      */
-    static LiveMemory setApart(Map<String, Long> entries, LiveMemory after, LiveMemory before) {
+    static LiveMemory separate(Map<String, Long> entries, LiveMemory after, LiveMemory before) {
         List<LiveMemory.Type> types = new ArrayList<>();
         for (LiveMemory.Type type : after.types()) {
             Size all = type.size();

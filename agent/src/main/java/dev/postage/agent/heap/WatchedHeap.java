@@ -30,7 +30,7 @@ final class WatchedHeap {
     /** Equal steps could fall on the same allocation of every row. */
     private final SplittableRandom random = new SplittableRandom(0);
 
-    private final HeapMarks marks;
+    private final HeapMarkers markers;
 
     private long allocated;
     private long peak;
@@ -47,8 +47,8 @@ final class WatchedHeap {
         this.own = own;
         // loads the classes that reading a stack needs, while no other thread can be waiting for this one
         var unused = ownLine();
-        marks = new HeapMarks();
-        marks.resume();
+        markers = new HeapMarkers();
+        markers.resume();
     }
 
     /** The program may have allocated. */
@@ -57,21 +57,21 @@ final class WatchedHeap {
         long total = Math.max(expected, allocated);
         long interval = total / SAMPLES + 1;
         boolean sampled = bytes > 0 && random.nextLong(interval) < bytes;
-        boolean collects = bound > peak + total / COLLECTIONS || marks.uncollected() > mostUncollected;
+        boolean collects = bound > peak + total / COLLECTIONS || markers.uncollected() > mostUncollected;
         if (sampled || collects) {
-            marks.pause();
+            markers.pause();
             if (sampled) {
-                marks.sample(ownLine(), Math.max(1, (double) interval / bytes));
+                markers.sample(ownLine(), Math.max(1, (double) interval / bytes));
             }
             if (collects) {
                 collect();
             }
-            marks.resume();
+            markers.resume();
         }
     }
 
     private long advance() {
-        long bytes = marks.advance();
+        long bytes = markers.advance();
         // the latest allocation is either measured at once, or is part of the bound next time
         highestBound = Math.max(highestBound, bound);
         allocated += bytes;
@@ -80,10 +80,10 @@ final class WatchedHeap {
     }
 
     private void collect() {
-        bound = marks.collect();
+        bound = markers.collect();
         if (bound > peak) {
             peak = bound;
-            lines = marks.liveByLine();
+            lines = markers.liveByLine();
         }
     }
 
@@ -103,7 +103,7 @@ final class WatchedHeap {
     /** The message has ended. */
     void end() {
         advance();
-        marks.pause();
+        markers.pause();
         collect();
     }
 

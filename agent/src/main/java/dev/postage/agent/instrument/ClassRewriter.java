@@ -14,7 +14,7 @@ import dev.postage.agent.instrument.plan.MeteredClass;
 import dev.postage.agent.instrument.plan.MethodPlan;
 import dev.postage.agent.instrument.rewrite.BenchmarkStubVisitor;
 import dev.postage.agent.instrument.rewrite.CountingMethodVisitor;
-import dev.postage.agent.instrument.rewrite.LapVisitor;
+import dev.postage.agent.instrument.rewrite.IterationVisitor;
 import dev.postage.agent.instrument.rewrite.MainLocalsVisitor;
 import dev.postage.agent.instrument.rewrite.MutingMethodVisitor;
 import dev.postage.agent.instrument.scan.Intrinsics;
@@ -98,9 +98,9 @@ final class ClassRewriter extends ClassVisitor {
             MetricEmitter[] probes = fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0];
             probes = withRepeats(probes, plan);
             MethodVisitor counting = byLine(new CountingMethodVisitor(written, plan, metrics, probes), plan);
-            // in this order, because a lap decides whether the variables after it are kept
+            // in this order, because an iteration decides whether the variables after it are kept
             MethodVisitor keeping = MainLocalsVisitor.around(counting, written, plan, scan.context());
-            return LapVisitor.around(keeping, written, plan, scan.context());
+            return IterationVisitor.around(keeping, written, plan, scan.context());
         }
         if (body == Intrinsics.Body.MUTED) {
             return new MutingMethodVisitor(next, CounterCalls.COUNTERS);

@@ -9,7 +9,7 @@ import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Finds the method that contains each lambda and {@linkplain #isWoven woven part}, as {@code name.descriptor}. */
+/** Finds the method that contains each lambda and {@linkplain #isAspectJBody method body that AspectJ has extracted}, as {@code name.descriptor}. */
 public final class LambdaOwners {
     private static final String BODY = "_aroundBody";
 
@@ -36,7 +36,7 @@ public final class LambdaOwners {
         return method;
     }
 
-    /** Whether a method contains a lambda or a woven part. */
+    /** Whether a method contains a lambda, or a body that AspectJ has extracted. */
     public boolean hasLambdas(String name, String descriptor) {
         return creators.containsValue(name + "." + descriptor);
     }
@@ -47,7 +47,7 @@ public final class LambdaOwners {
     }
 
     /** Whether AspectJ has moved a method's body, or copied an around advice, into the method of this name. */
-    public static boolean isWoven(String name) {
+    public static boolean isAspectJBody(String name) {
         return name.contains(BODY);
     }
 
@@ -79,7 +79,7 @@ public final class LambdaOwners {
                 @Override
                 public void visitMethodInsn(int opcode, String owner, String called, String type, boolean onInterface) {
                     int closure = closureNumber(owner);
-                    if (closure > 0 || isWoven(called)) {
+                    if (closure > 0 || isAspectJBody(called)) {
                         creators.putIfAbsent(closure > 0 ? BODY + (closure - 1) : id(called + "."), method);
                     }
                 }
@@ -87,7 +87,7 @@ public final class LambdaOwners {
                 @Override
                 public void visitLineNumber(int line, Label start) {
                     // in the class file, a body is followed by the parts that wrap it
-                    if (isWoven(name) && !bodyLines.containsKey(method)) {
+                    if (isAspectJBody(name) && !bodyLines.containsKey(method)) {
                         bodyLine = line == 1 || name.endsWith("$advice") ? bodyLine : line;
                         bodyLines.put(method, bodyLine);
                         bodyLines.put(creators.getOrDefault(id(method), method), bodyLine);

@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * @param jdkCacheFile a read-only cache of JDK classes that were instrumented without delivery points; empty if there
  *     is none
  * @param timed whether the program gets the virtual clock; requires Postage's patched {@code java.base}
- * @param apart whether each test and listener is counted separately
+ * @param separateRows whether each test and listener is counted separately
  * @param tests further test methods, besides those with a known annotation
  * @param treeOfDeliveries whether to write only the call paths that ran between the first and the last delivery
  * @param treeOfBackground whether the work outside requests has call paths too
@@ -43,7 +43,7 @@ import java.util.regex.Pattern;
  * @param dumps the folder that gets a heap dump with each measurement of the live memory
  * @param lines the packages and classes whose call paths are split by source line; {@code -} is the unnamed package
  * @param warmUp how many deliveries end before call paths are told apart; 0 to do so from the start
- * @param laps the number of messages of a program without a delivery point, if its message loop is to be looked for;
+ * @param iterations the number of messages of a program without a delivery point, if its message loop is to be looked for;
  *     otherwise 0
  * @param held whether the program only starts once a byte has arrived on standard input
  * @param startupJar where to write the classes that the JVM loaded before the agent, instrumented for later JVMs to start with
@@ -74,7 +74,7 @@ public record AgentOptions(
         Optional<Path> cacheFile,
         Optional<Path> jdkCacheFile,
         boolean timed,
-        boolean apart,
+        boolean separateRows,
         List<DeliveryPoint> tests,
         boolean treeOfDeliveries,
         boolean treeOfBackground,
@@ -87,7 +87,7 @@ public record AgentOptions(
         Optional<Path> dumps,
         List<String> lines,
         long warmUp,
-        long laps,
+        long iterations,
         boolean held,
         Optional<Path> startupJar,
         boolean requests,
@@ -123,7 +123,7 @@ public record AgentOptions(
         text.append(deliveries.isEmpty() ? "" : ", delivery points");
         appendAnnotations(deliveries, ", ", text);
         appendAnnotations(inside, ", inside ", text);
-        if (apart) {
+        if (separateRows) {
             text.append(", tests");
         }
         for (DeliveryPoint test : tests) {
@@ -132,10 +132,10 @@ public record AgentOptions(
         return text.toString();
     }
 
-    private static void appendAnnotations(List<DeliveryPoint> points, String prefix, StringBuilder text) {
-        for (DeliveryPoint point : points) {
-            if (point.isAnnotation()) {
-                text.append(prefix).append(point.text());
+    private static void appendAnnotations(List<DeliveryPoint> deliveryPoints, String prefix, StringBuilder text) {
+        for (DeliveryPoint deliveryPoint : deliveryPoints) {
+            if (deliveryPoint.isAnnotation()) {
+                text.append(prefix).append(deliveryPoint.text());
             }
         }
     }
@@ -150,11 +150,11 @@ public record AgentOptions(
     }
 
     /**
-     * The lap after which the second snapshot is taken; the first is taken half-way. Call paths must cover the whole
+     * The iteration after which the second snapshot is taken; the first is taken half-way. Call paths must cover the whole
      * second half. A proof of exactness needs a part of it, which shows a disturbance in the other part as a mismatch.
      */
-    public long lastMarkedLap() {
-        return tree ? laps : laps - laps / 4;
+    public long lastSnapshotIteration() {
+        return tree ? iterations : iterations - iterations / 4;
     }
 
     /** Buffers only pay off with the optimising compiler, and some options inspect the pages. */

@@ -23,7 +23,7 @@ final class OptionParser {
     private static final String VALID =
             "valid keys are out (required), delivery, test, apart, requests, own, snapshots, inside, "
                     + "expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, "
-                    + "scaffolding, warmup, laps, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
+                    + "scaffolding, warmup, iterations, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
                     + "unmetered, progress, peak, contacts, isolated and hold";
 
     private Optional<Path> out = Optional.empty();
@@ -45,14 +45,14 @@ final class OptionParser {
     private boolean realDate;
     private Optional<Path> contacts = Optional.empty();
     private boolean isolated;
-    private Optional<Boolean> apart = Optional.empty();
+    private Optional<Boolean> separateRows = Optional.empty();
     private final List<DeliveryPoint> tests = new ArrayList<>();
     private final List<String> metrics = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
     private final List<String> own = new ArrayList<>();
     private final List<String> scaffolding = new ArrayList<>();
     private long warmUp;
-    private long laps;
+    private long iterations;
     private boolean held;
     private Optional<Set<String>> methods = Optional.empty();
     private boolean methodsGiven;
@@ -107,7 +107,7 @@ final class OptionParser {
             case "out" -> out = Optional.of(OptionValues.path(key, CountsFileLock.unusedName(value)));
             case "delivery" -> deliveries.add(DeliveryPoint.parse(value));
             case "test" -> tests.add(DeliveryPoint.parse(value));
-            case "apart" -> apart = Optional.of(OptionValues.choice(key, value, "on", "off"));
+            case "apart" -> separateRows = Optional.of(OptionValues.choice(key, value, "on", "off"));
             case "requests" -> requests = OptionValues.requests(value);
             case "own" -> own.add(value);
             case "snapshots" -> snapshotSeconds = OptionValues.interval(value);
@@ -127,7 +127,7 @@ final class OptionParser {
             case "methods" -> setMethods(key, value);
             case "scaffolding" -> scaffolding.add(value);
             case "warmup" -> warmUp = OptionValues.number(key, value);
-            case "laps" -> laps = OptionValues.number(key, value);
+            case "iterations" -> iterations = OptionValues.number(key, value);
             case "timeouts" -> longTimeouts = OptionValues.choice(key, value, "long", "usual");
             case "seeds" -> fixedSeeds = OptionValues.choice(key, value, "fixed", "usual");
             case "failures" -> skipsFailures = OptionValues.choice(key, value, "skip", "count");
@@ -167,7 +167,7 @@ final class OptionParser {
             throw new IllegalArgumentException("the option dumps applies to retained memory: add retained=on");
         }
         // a JVM that Postage starts (pin=on) is told what to count, so it does not look for tests
-        boolean separately = apart.isPresent() ? apart.get() : !pinned;
+        boolean separately = separateRows.isPresent() ? separateRows.get() : !pinned;
         boolean tracked =
                 requests.isEmpty() ? separately && expected == 0 && inside.isEmpty() : !requests.equals("off");
         if (tracked && !inside.isEmpty()) {
@@ -190,7 +190,7 @@ final class OptionParser {
                 timed,
                 separately,
                 List.copyOf(tests),
-                treeOfDeliveries || (tree && laps > 0),
+                treeOfDeliveries || (tree && iterations > 0),
                 treeOfBackground,
                 realDate,
                 contacts,
@@ -201,8 +201,8 @@ final class OptionParser {
                 retained,
                 dumps,
                 List.copyOf(lines),
-                tree && laps > 0 ? laps / 2 : warmUp,
-                laps,
+                tree && iterations > 0 ? iterations / 2 : warmUp,
+                iterations,
                 held,
                 startupJar,
                 tracked,

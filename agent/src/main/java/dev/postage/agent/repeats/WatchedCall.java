@@ -131,7 +131,7 @@ final class WatchedCall {
     }
 
     /** The outermost call around this one that does not enclose the other too; this one if there is none. */
-    WatchedCall apartFrom(WatchedCall other) {
+    WatchedCall divergingFrom(WatchedCall other) {
         WatchedCall outermost = this;
         while (outermost.caller != null && !outermost.caller.encloses(other)) {
             outermost = outermost.caller;

@@ -196,7 +196,7 @@ final class WatchedMessage {
             return;
         }
         if (original != null && WatchedSite.isSameCost(original.cost, call.cost)) {
-            site.repeats.add(original.site == site ? original.apartFrom(call).site : original.site, call.cost);
+            site.repeats.add(original.site == site ? original.divergingFrom(call).site : original.site, call.cost);
         } else if (original == null && site.has(RepeatedCall.FIXED) && !site.has(RepeatedCall.VOID)) {
             site.runsWithFixedOperands(
                     StateDigest.mix(call.input, call.output) + call.statics, call.cost, input, call.fixedCaller());
@@ -236,10 +236,10 @@ final class WatchedMessage {
         queries.add(new Query(digests[0], parameters, open));
         calls++;
         if (earlier != null) {
-            WatchedSite.Tally tally = open.apartFrom(earlier.call).site.queries;
+            WatchedSite.Tally tally = open.divergingFrom(earlier.call).site.queries;
             tally.chances++;
             if (earlier.parameters == parameters) {
-                tally.add(earlier.call.apartFrom(open).site, 0);
+                tally.add(earlier.call.divergingFrom(open).site, 0);
                 open.query = earlier.call == open ? open.query : tally;
             }
         }

@@ -36,9 +36,9 @@ public final class AgentHooks extends PostageHooks {
 
     private final Instrumentation instrumentation;
     private final AllocatedBytes allocated;
-    private final SnapshotRecorder marks;
+    private final SnapshotRecorder recorder;
     private final LiveMemoryRecorder memory;
-    private final InvocationCosts points;
+    private final InvocationCosts invocationCosts;
     private final CountingTransformer transformer;
     private final CoverageLog coverage;
     private final RuntimeTypeRegistry types;
@@ -55,9 +55,9 @@ public final class AgentHooks extends PostageHooks {
     public AgentHooks(
             Instrumentation instrumentation,
             AllocatedBytes allocated,
-            SnapshotRecorder marks,
+            SnapshotRecorder recorder,
             LiveMemoryRecorder memory,
-            InvocationCosts points,
+            InvocationCosts invocationCosts,
             OwnResources resources,
             CountingTransformer transformer,
             CoverageLog coverage,
@@ -67,9 +67,9 @@ public final class AgentHooks extends PostageHooks {
             SharedJvm shared) {
         this.instrumentation = instrumentation;
         this.allocated = allocated;
-        this.marks = marks;
+        this.recorder = recorder;
         this.memory = memory;
-        this.points = points;
+        this.invocationCosts = invocationCosts;
         this.resources = resources;
         this.transformer = transformer;
         this.coverage = coverage;
@@ -91,10 +91,10 @@ public final class AgentHooks extends PostageHooks {
     }
 
     @Override
-    protected void mark(int kind, long delivery) {
+    protected void checkpoint(int kind, long delivery) {
         try {
-            points.awaitIdle(true);
-            marks.mark(kind, delivery);
+            invocationCosts.awaitIdle(true);
+            recorder.checkpoint(kind, delivery);
             if (kind == DELIVERY_END) {
                 memory.afterDelivery(delivery);
             }
@@ -105,18 +105,18 @@ public final class AgentHooks extends PostageHooks {
     }
 
     @Override
-    protected void markLap(boolean first, long lap) {
+    protected void snapshotIteration(boolean first, long iteration) {
         try {
-            marks.markLap(first, lap);
+            recorder.snapshotIteration(first, iteration);
         } catch (RuntimeException | Error e) {
             // the counts are complete without these snapshots, which only save runs
-            marks.forgetLaps();
+            recorder.forgetIterations();
         }
     }
 
     @Override
     protected void lastCallEnded() {
-        points.awaitIdle(true);
+        invocationCosts.awaitIdle(true);
         memory.afterCall();
     }
 
@@ -124,7 +124,7 @@ public final class AgentHooks extends PostageHooks {
     protected void enters(
             PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call, boolean delivery) {
         try {
-            points.enters(state, classNumber, method, self, call, delivery);
+            invocationCosts.enters(state, classNumber, method, self, call, delivery);
         } catch (RuntimeException | Error e) {
             coverage.failed(DELIVERY, "its cost could not be counted separately:  " + e);
         }
@@ -133,7 +133,7 @@ public final class AgentHooks extends PostageHooks {
     @Override
     protected void entersGenerated(PostageThread state, int classNumber, int method, Object self) {
         try {
-            points.entersGenerated(state, classNumber, method, self);
+            invocationCosts.entersGenerated(state, classNumber, method, self);
         } catch (RuntimeException | Error e) {
             coverage.failed(DELIVERY, "its cost could not be counted separately:  " + e);
         }
@@ -147,7 +147,7 @@ public final class AgentHooks extends PostageHooks {
     @Override
     protected void named(int classNumber, int method, String name) {
         try {
-            points.named(classNumber, method, name);
+            invocationCosts.named(classNumber, method, name);
         } catch (RuntimeException | Error e) {
             coverage.failed(DELIVERY, "its name could not be recorded: " + e);
         }
@@ -156,7 +156,7 @@ public final class AgentHooks extends PostageHooks {
     @Override
     protected void leaves(PostageThread state, boolean thrown) {
         try {
-            points.leaves(state, thrown);
+            invocationCosts.leaves(state, thrown);
         } catch (RuntimeException | Error e) {
             coverage.failed(DELIVERY, "its cost could not be counted separately:  " + e);
         }
@@ -165,7 +165,7 @@ public final class AgentHooks extends PostageHooks {
     @Override
     protected void setUpBegins(PostageThread state, int classNumber, int method, Object self, boolean container) {
         try {
-            points.setUps.enters(state, classNumber, method, self, container);
+            invocationCosts.setUps.enters(state, classNumber, method, self, container);
         } catch (RuntimeException | Error e) {
             coverage.failed(SET_UP, "its cost could not be counted separately: " + e);
         }
@@ -174,7 +174,7 @@ public final class AgentHooks extends PostageHooks {
     @Override
     protected void setUpEnds(PostageThread state, boolean thrown) {
         try {
-            points.setUps.leaves(state, thrown);
+            invocationCosts.setUps.leaves(state, thrown);
         } catch (RuntimeException | Error e) {
             coverage.failed(SET_UP, "its cost could not be counted separately: " + e);
         }
@@ -183,13 +183,13 @@ public final class AgentHooks extends PostageHooks {
     @Override
     protected void backgroundBegins(PostageThread state) {
         state.runsTests |= state.thread == main;
-        points.background.addThread(state);
+        invocationCosts.background.addThread(state);
     }
 
     @Override
     protected void completes(PostageSuspendCall call, boolean thrown) {
         try {
-            points.completes(call, thrown);
+            invocationCosts.completes(call, thrown);
         } catch (RuntimeException | Error e) {
             coverage.failed(DELIVERY, "its cost could not be counted separately:  " + e);
         }
@@ -328,7 +328,7 @@ public final class AgentHooks extends PostageHooks {
             state.ownMeter.ended = true;
         }
         try {
-            marks.ends(state);
+            recorder.ends(state);
         } finally {
             if (state.thread == main) {
                 // the JVM creates a thread to shut down on, and exits silently if there is no memory for it

@@ -314,11 +314,12 @@ public final class CountingTransformer implements ClassFileTransformer {
         if (origins.isPresent()) {
             origins.get().loading(className, domain);
         }
-        String points = instrumenter.inspect(className, original);
+        String deliveryPoints = instrumenter.inspect(className, original);
         byte[] classFile = origins.isEmpty() ? original : origins.get().withTestsMarked(original, domain);
         ClassMetrics extra = ClassMetrics.of(metrics, className, classFile);
 
-        byte[] key = extra.cacheKey(classFile, detail == Detail.NONE ? points : points + " " + detail.name());
+        byte[] key = extra.cacheKey(
+                classFile, detail == Detail.NONE ? deliveryPoints : deliveryPoints + " " + detail.name());
         InstrumentedClass instrumented = cache.find(key).orElse(null);
         if (instrumented == null) {
             long before = PostageThreads.allocatedBytes();

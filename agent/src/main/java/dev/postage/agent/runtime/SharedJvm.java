@@ -22,8 +22,8 @@ import java.util.List;
  */
 public record SharedJvm(
         Instrumentation vm,
-        DeliveryPoints points,
-        SnapshotRecorder marks,
+        DeliveryPoints deliveryPoints,
+        SnapshotRecorder recorder,
         ExitWriter counts,
         InstrumentedClassCache cache) {
     /** Instrumenting fewer classes again is quicker than writing the whole cache. */
@@ -40,14 +40,14 @@ public record SharedJvm(
         AgentOptions options = AgentOptions.parse(text);
         List<Class<?>> affected = new ArrayList<>();
         addNamedClasses(affected);
-        points.replace(options.deliveries(), options.inside());
+        deliveryPoints.replace(options.deliveries(), options.inside());
         addNamedClasses(affected);
         try {
             vm.retransformClasses(affected.toArray(new Class<?>[0]));
         } catch (UnmodifiableClassException e) {
             throw new IllegalStateException(e);
         }
-        marks.forget();
+        recorder.forget();
         PostageDeliveries.expected = options.expected();
     }
 
@@ -76,7 +76,7 @@ public record SharedJvm(
     }
 
     private void addNamedClasses(List<Class<?>> affected) {
-        List<String> names = points.replacedClasses();
+        List<String> names = deliveryPoints.replacedClasses();
         for (Class<?> type : names.isEmpty() ? new Class<?>[0] : vm.getAllLoadedClasses()) {
             if (isOrExtends(type, names) && vm.isModifiableClass(type) && !affected.contains(type)) {
                 affected.add(type);

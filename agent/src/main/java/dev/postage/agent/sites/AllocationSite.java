@@ -4,7 +4,7 @@ package dev.postage.agent.sites;
  * An instruction or call that allocates objects or arrays.
  *
  * @param method index into {@link ClassSites#methods()}, or {@link #ANY_METHOD}
- * @param type binary name of the allocated type, or {@link #COUNTED_APART}
+ * @param type binary name of the allocated type, or {@link #COUNTED_ELSEWHERE}
  * @param slot where the objects are counted in the page of the class
  * @param measured whether the next slot counts their bytes; otherwise every object has the size of {@code type}
  */
@@ -13,5 +13,5 @@ public record AllocationSite(int method, String type, int slot, boolean measured
     public static final int ANY_METHOD = -1;
 
     /** Stands for a type that is known only at run time. The objects are also counted in their type's own page. */
-    public static final String COUNTED_APART = "";
+    public static final String COUNTED_ELSEWHERE = "";
 }

@@ -72,7 +72,7 @@ public final class BootClasses {
         lazy("PostageAgentOverhead"),
         lazy("PostageDeliveries"),
         early("PostagePeak"),
-        early("PostageLaps"),
+        early("PostageLoopFinder"),
         early("PostageInvocations"),
         early("PostageLongTests"),
         early("PostageSeeds"),

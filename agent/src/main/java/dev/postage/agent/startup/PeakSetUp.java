@@ -21,14 +21,14 @@ public final class PeakSetUp {
         PeakOptions peak = options.peak().get();
         PeakMeter meter = new PeakMeter(
                 peak.file(),
-                Math.max(options.expected(), options.laps()) / 2,
+                Math.max(options.expected(), options.iterations()) / 2,
                 peak.message(),
                 peak.bytes(),
                 new ClassPrefixes(peak.own()));
         if (!options.deliveries().isEmpty()) {
             PostagePeak.use(meter, PostagePeak.DELIVERY);
         } else {
-            PostagePeak.use(meter, options.inside().isEmpty() ? PostagePeak.LAP : PostagePeak.CALL);
+            PostagePeak.use(meter, options.inside().isEmpty() ? PostagePeak.ITERATION : PostagePeak.CALL);
         }
         return Optional.of(meter);
     }

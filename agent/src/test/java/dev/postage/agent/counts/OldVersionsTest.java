@@ -17,14 +17,14 @@ class OldVersionsTest {
 
     @Test
     void readsVersion1WithDeliveryPoints() throws IOException, URISyntaxException {
-        assertThat(read("version-1-points.counts")).isEqualTo(SampleCounts.points());
+        assertThat(read("version-1-points.counts")).isEqualTo(SampleCounts.tests());
     }
 
     @Test
     void readsVersion1WithTheCostsOfMethodsAndResources() throws IOException, URISyntaxException {
         CodeCounts code = read("version-1-methods.counts").code().orElseThrow();
 
-        assertThat(code.points().get(0).inclusive())
+        assertThat(code.tests().get(0).inclusive())
                 .containsExactly(new InclusiveCost(
                         new MethodName("shop.Prices", "total", "(I)I"),
                         2,

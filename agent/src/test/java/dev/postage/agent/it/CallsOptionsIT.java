@@ -1,15 +1,15 @@
 package dev.postage.agent.it;
 
-import static dev.postage.agent.counts.Mark.Kind.EXIT;
-import static dev.postage.agent.counts.Mark.Kind.FIRST_BEGIN;
-import static dev.postage.agent.counts.Mark.Kind.LAST_END;
+import static dev.postage.agent.counts.Checkpoint.Kind.EXIT;
+import static dev.postage.agent.counts.Checkpoint.Kind.FIRST_BEGIN;
+import static dev.postage.agent.counts.Checkpoint.Kind.LAST_END;
 import static dev.postage.agent.it.CallsRun.PRICES;
 import static dev.postage.agent.it.CallsRun.PROGRAM;
 import static dev.postage.agent.it.CallsRun.WORK;
 import static dev.postage.agent.it.CallsRun.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.TestCounts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +39,7 @@ class CallsOptionsIT {
                         "Fixed#lookUp > Fixed#lookUp", 3L,
                         "Unrelated#lookUp > Fixed#lookUp", 3L));
         assertThat(paths.total(WORK, EXIT)).isEqualTo(6);
-        assertThat(pointCosts(paths, PRICES)).containsExactly(4L, 8L, 4L, 4L);
+        assertThat(testCosts(paths, PRICES)).containsExactly(4L, 8L, 4L, 4L);
     }
 
     @Test
@@ -67,11 +67,11 @@ class CallsOptionsIT {
 
         assertThat(below.total(PRICES, EXIT)).isEqualTo(12);
         assertThat(below.total(WORK, EXIT)).isEqualTo(6);
-        assertThat(pointCosts(below, PRICES)).containsExactly(4L, 8L, 4L, 4L);
+        assertThat(testCosts(below, PRICES)).containsExactly(4L, 8L, 4L, 4L);
     }
 
-    private static Stream<Long> pointCosts(MetricTotals totals, String label) {
-        PointCounts unit = totals.counts().points().get(0);
+    private static Stream<Long> testCosts(MetricTotals totals, String label) {
+        TestCounts unit = totals.counts().tests().get(0);
         return Stream.of(unit.first(), unit.later(), unit.lowest(), unit.highest())
                 .map(cost -> totals.value(label, cost.extra()));
     }

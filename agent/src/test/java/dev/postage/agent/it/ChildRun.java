@@ -66,8 +66,8 @@ record ChildRun(
     }
 
     /** The same with the file for instrumented classes. */
-    ChildRun keeping(Path woven) {
-        return with("woven=" + woven);
+    ChildRun keeping(Path classCache) {
+        return with("woven=" + classCache);
     }
 
     /**

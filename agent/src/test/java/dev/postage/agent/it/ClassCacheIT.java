@@ -30,23 +30,23 @@ class ClassCacheIT {
 
     @Test
     void aDamagedCacheIsIgnored() throws IOException {
-        Path woven = folder.resolve("woven");
+        Path classCache = folder.resolve("woven");
         ChildRun run = ChildRun.ofProgram(jdk, Mode.FIRST_COMPILER, PROGRAM, UNITS)
                 .quick()
-                .keeping(woven);
+                .keeping(classCache);
         AgentWindow first = units(run.counts(folder));
-        byte[] damaged = Files.readAllBytes(woven);
+        byte[] damaged = Files.readAllBytes(classCache);
         // in the middle stand the bytes of a class
         damaged[damaged.length / 2] ^= 4;
-        Files.write(woven, damaged);
+        Files.write(classCache, damaged);
         Path out = folder.resolve("again.counts");
         ChildJvm.Ended ended = ChildJvm.run(run.jdk(), run.command(out), folder);
         assertThat(ended.exitCode()).isZero();
         assertThat(ended.err())
-                .matches("postage agent, note: ignoring the class cache " + woven + " because "
+                .matches("postage agent, note: ignoring the class cache " + classCache + " because "
                         + "it is damaged: its checksum is [0-9a-f]+ instead of [0-9a-f]+; delete the file\n");
         assertThat(units(CountsReader.read(out))).isEqualTo(first);
-        assertThat(woven).hasBinaryContent(damaged);
+        assertThat(classCache).hasBinaryContent(damaged);
     }
 
     @Tag("each-jdk")

@@ -64,8 +64,8 @@ class HandlersIT {
                 .formatted(ChildRun.AGENT, out, GrowingCache.option(TestJdk.tested()), PROGRAM, options);
         List<String> command = List.of("-XX:TieredStopAtLevel=1", agent, "-cp", ChildRun.programClassPath(), PROGRAM);
         assertThat(ChildJvm.run(TestJdk.tested(), command, folder)).isEqualTo(new ChildJvm.Ended(0, "served\n", ""));
-        return CountsReader.read(out).points().stream()
-                .filter(point -> point.className().isEmpty())
-                .collect(Collectors.toMap(point -> point.sourceName().replace(PROGRAM, ""), ShopRun::row));
+        return CountsReader.read(out).tests().stream()
+                .filter(test -> test.className().isEmpty())
+                .collect(Collectors.toMap(test -> test.sourceName().replace(PROGRAM, ""), ShopRun::row));
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.MetricCount;
-import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.services.ShopServer;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.io.IOException;
@@ -51,15 +51,15 @@ final class ShopRun {
     }
 
     static Map<String, Row> rows(RawCounts counts) {
-        return counts.points().stream().collect(Collectors.toMap(PointCounts::sourceName, ShopRun::row));
+        return counts.tests().stream().collect(Collectors.toMap(TestCounts::sourceName, ShopRun::row));
     }
 
-    static Row row(PointCounts point) {
+    static Row row(TestCounts test) {
         return new Row(
-                point.runs(),
-                calls(point.first().extra()) + calls(point.later().extra()),
-                calls(point.lowest().extra()),
-                calls(point.highest().extra()));
+                test.runs(),
+                calls(test.first().extra()) + calls(test.later().extra()),
+                calls(test.lowest().extra()),
+                calls(test.highest().extra()));
     }
 
     static long calls(List<MetricCount> extra) {

@@ -1,11 +1,11 @@
 package dev.postage.agent.it;
 
-import static dev.postage.agent.counts.Mark.Kind.EXIT;
+import static dev.postage.agent.counts.Checkpoint.Kind.EXIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.ItemCount;
-import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.TestCounts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class SqlIT {
         assertThat(paths).containsEntry("SqlProgram#unit > SqlProgram#plain", UNITS * 4L);
         assertThat(paths.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(totals.total(STATEMENTS, EXIT));
         // one statement of each unit runs on another thread
-        assertThat(pointCosts(totals)).containsExactly(14L, 28L, 14L, 14L);
+        assertThat(testCosts(totals)).containsExactly(14L, 28L, 14L, 14L);
         assertItemsOfPoint(totals);
     }
 
@@ -93,7 +93,7 @@ class SqlIT {
 
     /** Each unit executes the same statements. */
     private static void assertItemsOfPoint(MetricTotals totals) {
-        PointCounts unit = totals.counts().points().get(0);
+        TestCounts unit = totals.counts().tests().get(0);
         Map<String, Long> expected = expectedItems();
         expected.remove("select ? as elsewhere");
         expected.replaceAll((text, total) -> total / UNITS);
@@ -102,12 +102,12 @@ class SqlIT {
         assertThat(byText(unit.later())).isEqualTo(expected);
     }
 
-    private static Map<String, Long> byText(PointCounts.Cost cost) {
+    private static Map<String, Long> byText(TestCounts.Cost cost) {
         return cost.items().stream().collect(Collectors.toMap(ItemCount::item, ItemCount::value));
     }
 
-    private static Stream<Long> pointCosts(MetricTotals totals) {
-        PointCounts unit = totals.counts().points().get(0);
+    private static Stream<Long> testCosts(MetricTotals totals) {
+        TestCounts unit = totals.counts().tests().get(0);
         return Stream.of(unit.first(), unit.later(), unit.lowest(), unit.highest())
                 .map(cost -> totals.value(STATEMENTS, cost.extra()));
     }

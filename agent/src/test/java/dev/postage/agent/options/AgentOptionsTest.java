@@ -46,10 +46,10 @@ class AgentOptionsTest {
 
     @Test
     void deliveryPointsAreToldApartWhereNothingIsFixed() {
-        assertThat(AgentOptions.parse("out=a").apart()).isTrue();
-        assertThat(AgentOptions.parse("out=a,pin=on").apart()).isFalse();
-        assertThat(AgentOptions.parse("out=a,apart=on,pin=on").apart()).isTrue();
-        assertThat(AgentOptions.parse("out=a,apart=off").apart()).isFalse();
+        assertThat(AgentOptions.parse("out=a").separateRows()).isTrue();
+        assertThat(AgentOptions.parse("out=a,pin=on").separateRows()).isFalse();
+        assertThat(AgentOptions.parse("out=a,apart=on,pin=on").separateRows()).isTrue();
+        assertThat(AgentOptions.parse("out=a,apart=off").separateRows()).isFalse();
     }
 
     @ParameterizedTest

@@ -125,7 +125,7 @@ final class CommitComparison {
             throw new LimitException("--hot applies to ordinary tests, but none were compared. Add --tests");
         }
         if (suites.isEmpty() && !further.isEmpty()) {
-            HotMarks.noteWithoutTests(checkout.repository(), now).ifPresent(findings::warn);
+            HotMethodSelection.noteWithoutTests(checkout.repository(), now).ifPresent(findings::warn);
         }
         if (!further.isEmpty()) {
             compareFurther(meter, further);

@@ -3,10 +3,10 @@ package dev.postage.report.compare;
 import dev.postage.report.code.classes.MainCode;
 import dev.postage.report.code.classpath.ClassFiles;
 import dev.postage.report.code.classpath.SourceFiles;
+import dev.postage.report.code.directives.Directive;
+import dev.postage.report.code.directives.Directives;
+import dev.postage.report.code.directives.HotMethodFinder;
 import dev.postage.report.code.loops.DataMappings;
-import dev.postage.report.code.marks.HotMethodFinder;
-import dev.postage.report.code.marks.Mark;
-import dev.postage.report.code.marks.Marks;
 import dev.postage.report.compare.builds.Build;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
@@ -71,7 +71,7 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
         writer.requireWritable();
         ProjectTests.Counted counted = count("methods=lines");
         SourceFiles sources = new SourceFiles(counted.root(), Map.of());
-        Marks marks = new Marks(sources.matching(Mark.CLUE, Mark.EXTENSIONS));
+        Directives directives = new Directives(sources.matching(Directive.CLUE, Directive.EXTENSIONS));
         WasteSearch search = new WasteSearch(new ClassFiles(counted.classFolders()), sources);
         SuiteLineCosts lines = new SuiteLineSearch(
                         search,
@@ -83,9 +83,9 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
                         counted.suite(),
                         new MainCode(counted.build().classes(/* tests= */ false).stream()),
                         DataMappings.in(counted.build().dataMappings()))
-                .with(hotMethods(counted, marks, hot));
-        search.usedMarks().forEach(marks::accept);
-        marks.warnings().forEach(console::note);
+                .with(hotMethods(counted, directives, hot));
+        search.usedDirectives().forEach(directives::accept);
+        directives.warnings().forEach(console::note);
         if (lines.costliest().isEmpty()) {
             throw new LaunchException(counted.failure()
                     .orElse("the tests ran no lines of the main code that Postage can count."
@@ -107,15 +107,15 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
         return report;
     }
 
-    private List<HotMethod> hotMethods(ProjectTests.Counted counted, Marks marks, List<String> names)
+    private List<HotMethod> hotMethods(ProjectTests.Counted counted, Directives directives, List<String> names)
             throws IOException {
-        if (marks.open(Mark.Kind.HOT).isEmpty() && names.isEmpty()) {
+        if (directives.open(Directive.Kind.HOT).isEmpty() && names.isEmpty()) {
             return List.of();
         }
         BuildLayout layout = new BuildLayout(counted.classFolders(), List.of(), List.of());
         HotMethodFinder finder = new HotMethodFinder(
                 new BuildFolders(counted.root(), counted.root(), layout).classes(/* tests= */ false));
-        finder.add(marks, path -> false);
+        finder.add(directives, path -> false);
         for (String name : names) {
             if (!finder.add(name)) {
                 throw new UsageException(finder.whyUnknown(name));

@@ -133,7 +133,7 @@ record TestComparison(
         if (branch.becomesBase) {
             cached().save(branch.now, counts);
         }
-        HotMarks marks = new HotMarks(
+        HotMethodSelection hotMethods = new HotMethodSelection(
                 checkout.repository(), branch.now, counts, options.checks().hot());
         Optional<SavedSuites> stored = cached().ofBase(counts);
         CountedSuites suites = counts;
@@ -159,7 +159,7 @@ record TestComparison(
             base = countBase(counter(branch.base, checkout), FOR_LONG_TEST);
         }
         LongTests.of(base.saved, latest, true).note().ifPresent(findings::explain);
-        return judge(new MovedTests(base.saved, suites), base.counted, latest, marks, findings);
+        return judge(new MovedTests(base.saved, suites), base.counted, latest, hotMethods, findings);
     }
 
     private Base countBase(SuiteCounter counter, String why) throws LaunchException, IOException, InterruptedException {
@@ -191,7 +191,11 @@ record TestComparison(
 
     /** @param counted the base's run; empty if its counts came from the cache */
     private Compared judge(
-            MovedTests moved, Optional<CountedSuites> counted, CountedSuites suites, HotMarks marks, Findings findings)
+            MovedTests moved,
+            Optional<CountedSuites> counted,
+            CountedSuites suites,
+            HotMethodSelection hotMethods,
+            Findings findings)
             throws LaunchException, LimitException, IOException, InterruptedException {
         checkout.steps().step("comparing the tests");
         SavedSuites before = options.shard().isPresent() ? moved.followed().withModulesOf(suites) : moved.followed();
@@ -201,7 +205,8 @@ record TestComparison(
                 .forEach(suite -> methods.addWatched(suite.calls().watched()));
         RunawayWatch watch = new RunawayWatch(checkout, before, suites);
         HotPaths hot = new HotPaths(
-                marks.withThoseOf(branch.base, before, methods.edits(), findings::warn), cached().haveOtherLibraries());
+                hotMethods.withThoseOf(branch.base, before, methods.edits(), findings::warn),
+                cached().haveOtherLibraries());
         BranchChange change = new BranchChange(methods.edits(), hot, branch.changes, unchangedNames());
         SuiteComparison.Terms terms = new SuiteComparison.Terms(
                 options.checks().limits(),

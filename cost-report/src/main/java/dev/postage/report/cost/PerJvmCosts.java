@@ -24,7 +24,7 @@ record PerJvmCosts(List<Tally> tallies, boolean middle) {
                 measurements.stream().flatMap(runs -> runs.largest().stream()).toList();
         List<Tally> middles = largest.stream()
                 .flatMap(run -> run.middle().stream())
-                .filter(middle -> middle.messages() == messages && middle.goesOn())
+                .filter(middle -> middle.messages() == messages && middle.runContinues())
                 .map(Middle::tally)
                 .toList();
         return middles.size() == largest.size() ? new PerJvmCosts(middles, true) : ofSecondHalves(measurements);

@@ -1,7 +1,7 @@
 package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.Laps;
+import dev.postage.report.runs.LoopIterations;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Run;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Lets three runs without a delivery point confirm each other. A disturbance hits one JVM, so it can't leave a method's counts on a
- * straight line through all three. Libraries warm up during their first messages, so the {@link Laps} of the largest
+ * straight line through all three. Libraries warm up during their first messages, so the {@link LoopIterations} of the largest
  * run can replace the run of one.
  */
 public final class Proportionality {
@@ -29,7 +29,7 @@ public final class Proportionality {
 
     /**
      * Whether the runs make control runs unnecessary: every method costs the same in the last two, or adds as much per message between
-     * them as between the two before, or as in a lap of the largest. That must hold for all metrics, because only
+     * them as between the two before, or as in an iteration of the largest. That must hold for all metrics, because only
      * control runs would show how much one varies.
      *
      * @param runs two or more, ascending
@@ -52,8 +52,8 @@ public final class Proportionality {
                 || earlier.map(value -> value * messages).equals(later.map(value -> value * (lower.n() - first.n())))) {
             return true;
         }
-        Optional<Laps> laps = upper.activity().laps();
-        return laps.isPresent() && laps.get().match(method, later, messages);
+        Optional<LoopIterations> iterations = upper.activity().iterations();
+        return iterations.isPresent() && iterations.get().match(method, later, messages);
     }
 
     private static Counts counts(Run run, MethodKey method) {

@@ -44,34 +44,34 @@ public final class MethodNameHint {
      *
      * @param option the option that the names were given with
      */
-    public Optional<String> of(String option, List<String> points) {
-        for (String point : points) {
-            Optional<String> mistake = mistake(point);
+    public Optional<String> of(String option, List<String> deliveryPoints) {
+        for (String deliveryPoint : deliveryPoints) {
+            Optional<String> mistake = mistake(deliveryPoint);
             if (mistake.isPresent()) {
-                return Optional.of(option + " '" + point + "' matches nothing: " + mistake.get());
+                return Optional.of(option + " '" + deliveryPoint + "' matches nothing: " + mistake.get());
             }
         }
         return Optional.empty();
     }
 
     /** Whether the class or annotation that a name refers to is on the class path or in the JDK. */
-    public boolean findsClassOf(String point) {
-        return classes.find(typeOf(point)).isPresent() || isInJdk(typeOf(point));
+    public boolean findsClassOf(String deliveryPoint) {
+        return classes.find(typeOf(deliveryPoint)).isPresent() || isInJdk(typeOf(deliveryPoint));
     }
 
-    private static String typeOf(String point) {
-        return point.replaceAll("^@|#.*", "").replace('/', '.');
+    private static String typeOf(String deliveryPoint) {
+        return deliveryPoint.replaceAll("^@|#.*", "").replace('/', '.');
     }
 
     private static boolean isInJdk(String type) {
         return ClassLoader.getPlatformClassLoader().getResource(type.replace('.', '/') + ".class") != null;
     }
 
-    private Optional<String> mistake(String point) {
-        int hash = point.indexOf('#');
-        String sign = point.startsWith("@") ? "@" : "";
-        String type = typeOf(point);
-        String member = hash < 0 ? "" : point.substring(hash);
+    private Optional<String> mistake(String deliveryPoint) {
+        int hash = deliveryPoint.indexOf('#');
+        String sign = deliveryPoint.startsWith("@") ? "@" : "";
+        String type = typeOf(deliveryPoint);
+        String member = hash < 0 ? "" : deliveryPoint.substring(hash);
         if (classes.find(type).isPresent()) {
             return hash < 0
                     ? Optional.empty()
@@ -151,7 +151,7 @@ public final class MethodNameHint {
         return method.replaceFirst("\\(.*", "");
     }
 
-    private static String write(Stream<String> points) {
-        return points.limit(MAX_NAMED).collect(Collectors.joining("' or '", "write '", "'"));
+    private static String write(Stream<String> deliveryPoints) {
+        return deliveryPoints.limit(MAX_NAMED).collect(Collectors.joining("' or '", "write '", "'"));
     }
 }

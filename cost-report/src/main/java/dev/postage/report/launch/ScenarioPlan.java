@@ -155,7 +155,7 @@ public record ScenarioPlan(
      * Whether the agent may look for its message loop instead. That takes snapshots, which fix the names of the
      * threads, and so would change what a pattern selects if a thread is renamed later.
      */
-    public boolean mayHaveLaps() {
+    public boolean mayGuessLoop() {
         ThreadFilter threads = rules.threads();
         return !hasDeliveryPoint() && !isService() && (threads.isStandard() || threads.isByDeliveries());
     }

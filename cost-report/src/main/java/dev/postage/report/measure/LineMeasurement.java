@@ -18,7 +18,7 @@ import dev.postage.report.launch.Program;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.Laps;
+import dev.postage.report.runs.LoopIterations;
 import dev.postage.report.runs.MethodEntries;
 import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
@@ -88,7 +88,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
             return lines(difference(larger - deliveries, larger, classes), earlier, classes, sources);
         }
         Run run = runs.withOneDate(() -> runs.runByLine(larger, classes, deliveries));
-        if (run.activity().laps().isEmpty()) {
+        if (run.activity().iterations().isEmpty()) {
             return LineCosts.failed("the message loop is gone");
         }
         watched.addAll(RepeatedCall.in(run.fingerprint().entries()));
@@ -185,17 +185,17 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
         return difference(larger - deliveries, larger, classes);
     }
 
-    /** Whether the later half of the laps can stand for the steady messages. */
+    /** Whether the later half of the iterations can stand for the steady messages. */
     private static boolean hasLoop(Cost cost, long larger, long deliveries) {
-        Optional<Laps> laps = cost.runs().upper().activity().laps();
-        return laps.isPresent()
-                && laps.get().match(cost.runs().steady(), cost.runs().messages())
+        Optional<LoopIterations> iterations = cost.runs().upper().activity().iterations();
+        return iterations.isPresent()
+                && iterations.get().match(cost.runs().steady(), cost.runs().messages())
                 && cost.repeatable()
                 && larger == 2 * deliveries;
     }
 
     private static CallTree afterWarmUp(Run run) {
-        return priced(run, run.activity().paths().betweenMarks(false).without(CallPaths.LIMIT_REACHED));
+        return priced(run, run.activity().paths().betweenCheckpoints(false).without(CallPaths.LIMIT_REACHED));
     }
 
     private CallTree difference(long smaller, long larger, List<String> classes)

@@ -154,8 +154,8 @@ record ScenarioMeasurement(
         if (!PeakMeasurement.isAskedFor(plan)) {
             return cost -> cost.withSizes(sizes);
         }
-        NotifyingRunner apart = new NotifyingRunner(runs.runner().anotherWithoutOutput(), plan, runs.listener());
-        return new PeakMeasurement(apart, atLargest.get(0)).with(sizes);
+        NotifyingRunner peakRunner = new NotifyingRunner(runs.runner().anotherWithoutOutput(), plan, runs.listener());
+        return new PeakMeasurement(peakRunner, atLargest.get(0)).with(sizes);
     }
 
     private Judged judgedWithRetainedMemory(List<RunSet> counted, UnaryOperator<Cost> further)

@@ -73,17 +73,18 @@ record ServiceRounds(RunnerFactory runners, ScenarioPlan plan, Listener listener
      * exist in only one of two releases, and its work still counts in those rows.
      */
     void warnOfUncalledDeliveries(ServiceSnapshot last) {
-        for (String point : plan.rules().deliveryPoints()) {
-            String row = "." + point.replaceFirst(".*#", "").replaceFirst("\\(.*", "");
+        for (String deliveryPoint : plan.rules().deliveryPoints()) {
+            String row = "." + deliveryPoint.replaceFirst(".*#", "").replaceFirst("\\(.*", "");
             if (last.handled().keySet().stream().noneMatch(name -> name.endsWith(row))) {
                 MethodNameHint names = new MethodNameHint(plan.program().classPath());
-                Optional<String> mistake = names.of("delivery", List.of(point));
+                Optional<String> mistake = names.of("delivery", List.of(deliveryPoint));
                 // the rows of an annotation, and of an interface's lambdas, have other names
                 boolean mayHaveRow = mistake.isEmpty()
-                        && names.findsClassOf(point)
+                        && names.findsClassOf(deliveryPoint)
                         && last.handled().values().stream().anyMatch(each -> each.kind() == Kind.LISTENER);
                 if (!mayHaveRow) {
-                    warn(mistake.orElse(point + " was not called, so it has no row. Check its name and the load"));
+                    warn(mistake.orElse(
+                            deliveryPoint + " was not called, so it has no row. Check its name and the load"));
                 }
             }
         }

@@ -29,7 +29,7 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
             return recorded(messages, run, run.activity().paths().whole(shape.byThread()), false);
         }
         Optional<RecordedTree> ofLoop =
-                runs.plan().mayHaveLaps() && !shape.byThread() ? ofLoop(messages) : Optional.empty();
+                runs.plan().mayGuessLoop() && !shape.byThread() ? ofLoop(messages) : Optional.empty();
         if (ofLoop.isPresent()) {
             return ofLoop.get();
         }
@@ -43,11 +43,11 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
      */
     private Optional<RecordedTree> ofLoop(long messages) throws LaunchException, InterruptedException {
         Run smaller = runs.runByLine(messages, List.of(), messages / 2);
-        if (smaller.activity().laps().isEmpty()) {
+        if (smaller.activity().iterations().isEmpty()) {
             return Optional.empty();
         }
         Run larger = runs.runByLine(2 * messages, List.of(), messages);
-        CallTree tree = larger.activity().paths().betweenMarks(false).without(CallPaths.LIMIT_REACHED);
+        CallTree tree = larger.activity().paths().betweenCheckpoints(false).without(CallPaths.LIMIT_REACHED);
         if (!larger.whole().minus(smaller.whole()).agreesWith(tree.byMethod())) {
             return Optional.empty();
         }

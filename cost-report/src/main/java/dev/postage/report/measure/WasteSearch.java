@@ -2,8 +2,8 @@ package dev.postage.report.measure;
 
 import dev.postage.report.code.classpath.ClassFiles;
 import dev.postage.report.code.classpath.SourceFiles;
-import dev.postage.report.code.marks.Mark;
-import dev.postage.report.code.marks.Marks;
+import dev.postage.report.code.directives.Directive;
+import dev.postage.report.code.directives.Directives;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.waste.ChangedLineWaste;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class WasteSearch {
     private final ClassFiles classes;
     private final SourceFiles sources;
-    private final Set<Mark> used = new HashSet<>();
+    private final Set<Directive> used = new HashSet<>();
 
     WasteSearch(Program program) {
         this(new ClassFiles(program.classPath()), new SourceFiles(program.directory(), Map.of()));
@@ -58,7 +58,7 @@ public final class WasteSearch {
                 .filter(each -> !failing || !each.rule().equals(WasteRule.ROUTINE_EXCEPTION.id()))
                 .filter(each -> !isMarked(each))
                 .map(this::notingGenerated)
-                .map(this::notingUselessMarks)
+                .map(this::notingUselessDirectives)
                 .sorted(Comparator.comparingLong(each -> -each.line().counts().instructions()))
                 .toList();
         return lines.withWaste(
@@ -71,12 +71,12 @@ public final class WasteSearch {
         return generated ? waste.noting("This file is generated, so change its source.") : waste;
     }
 
-    /** Nothing searches all the sources of a program for marks, so the advice warns of those in its own file. */
-    private Waste notingUselessMarks(Waste waste) {
-        Marks marks = new Marks(Map.of(pathOf(waste.line()), textOf(waste.line())));
-        marks.acceptWellPlacedSilencers();
-        marks.open(Mark.Kind.HOT).forEach(marks::accept);
-        List<String> warnings = marks.warnings();
+    /** Nothing searches all the sources of a program for directives, so the advice warns of those in its own file. */
+    private Waste notingUselessDirectives(Waste waste) {
+        Directives directives = new Directives(Map.of(pathOf(waste.line()), textOf(waste.line())));
+        directives.acceptWellPlacedSilencers();
+        directives.open(Directive.Kind.HOT).forEach(directives::accept);
+        List<String> warnings = directives.warnings();
         return warnings.isEmpty() ? waste : waste.noting(String.join(" ", warnings));
     }
 
@@ -89,15 +89,15 @@ public final class WasteSearch {
 
     /** Whether a comment silences it. */
     public boolean isMarked(LineCost line) {
-        List<Mark> found = Mark.in(pathOf(line), textOf(line)).stream()
-                .filter(mark -> mark.silences(line.line()))
+        List<Directive> found = Directive.in(pathOf(line), textOf(line)).stream()
+                .filter(directive -> directive.silences(line.line()))
                 .toList();
         used.addAll(found);
         return !found.isEmpty();
     }
 
     /** The comments that have silenced advice so far. */
-    public Set<Mark> usedMarks() {
+    public Set<Directive> usedDirectives() {
         return Set.copyOf(used);
     }
 

@@ -4,8 +4,8 @@ import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.OwnResource;
-import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.code.changes.MainResources;
 import dev.postage.report.code.changes.ProjectCode;
@@ -84,18 +84,18 @@ final class CodeReader {
         }
     }
 
-    /** Adds what a JVM ran, after its classes. Returns a function that names the details of a point in that JVM. */
-    BiFunction<PointCounts, CodeCounts.Point, TestDetails> add(
+    /** Adds what a JVM ran, after its classes. Returns a function that names the details of a test in that JVM. */
+    BiFunction<TestCounts, CodeCounts.Details, TestDetails> add(
             RawCounts counts, CodeCounts code, CountsDecoder decoder) {
         addExecuted(counts);
         List<MethodKey> units = code.units().stream().map(this::key).toList();
-        return (test, point) -> new TestDetails(
-                decoder.of(point.firstOneTime()).retaining(OF_CLASS_LOADING),
-                decoder.of(point.laterOneTime()).retaining(OF_CLASS_LOADING),
-                code.classFiles().isEmpty() ? List.of() : uses(point, units),
-                point.arguments(),
+        return (test, details) -> new TestDetails(
+                decoder.of(details.firstOneTime()).retaining(OF_CLASS_LOADING),
+                decoder.of(details.laterOneTime()).retaining(OF_CLASS_LOADING),
+                code.classFiles().isEmpty() ? List.of() : uses(details, units),
+                details.arguments(),
                 expectingException.contains(key(test.method())),
-                point.inclusive());
+                details.inclusive());
     }
 
     private void add(MethodCode method) {
@@ -120,8 +120,8 @@ final class CodeReader {
         }
     }
 
-    private static List<TestDetails.Use> uses(CodeCounts.Point point, List<MethodKey> units) {
-        return point.uses().stream()
+    private static List<TestDetails.Use> uses(CodeCounts.Details details, List<MethodKey> units) {
+        return details.uses().stream()
                 .map(use -> new TestDetails.Use(
                         units.get(use.unit()), new Counts(use.instructions(), use.blocks(), use.bytes()), false))
                 .toList();

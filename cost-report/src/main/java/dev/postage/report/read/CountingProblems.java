@@ -31,17 +31,17 @@ final class CountingProblems {
     /** Whether the rows that ran uncounted code can be left out. */
     private boolean separable = true;
 
-    /** @param rows those of the file's points */
+    /** @param rows those of the file's tests */
     void add(RawCounts counts, List<TestCost> rows) {
         separable &= rows.isEmpty() || counts.code().isPresent();
         failed.addAll(CountsDecoder.uncounted(counts.coverage().failed().stream()
                 // the agent has named the tests that such a problem affects
                 .filter(problem -> !separable || !problem.isTransient())
                 .toList()));
-        List<CodeCounts.Point> points = counts.code().map(CodeCounts::points).orElse(List.of());
-        for (int i = 0; i < points.size(); i++) {
+        List<CodeCounts.Details> tests = counts.code().map(CodeCounts::tests).orElse(List.of());
+        for (int i = 0; i < tests.size(); i++) {
             MethodKey row = rows.get(i).method();
-            RowProblem.of(points.get(i)).ifPresent(problem -> leftOut.put(row, problem));
+            RowProblem.of(tests.get(i)).ifPresent(problem -> leftOut.put(row, problem));
         }
     }
 

@@ -2,9 +2,9 @@ package dev.postage.report.read;
 
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.InclusiveCost;
-import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.TestCounts;
 import dev.postage.report.code.classes.MethodCode;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.suite.RowDetails;
@@ -41,26 +41,26 @@ import java.util.stream.Collectors;
  * @param names from {@link CodeReader#add}
  */
 record ProductionReader(
-        RawCounts counts, CountsDecoder decoder, BiFunction<PointCounts, CodeCounts.Point, TestDetails> names) {
+        RawCounts counts, CountsDecoder decoder, BiFunction<TestCounts, CodeCounts.Details, TestDetails> names) {
     /** The method of a suspend lambda, which is what a Kotest test is. */
     private static final String KOTEST_BODY = "invokeSuspend";
 
-    /** Takes the scaffolding off the rows of the file's points, and adds the set-up methods. */
+    /** Takes the scaffolding off the rows of the file's tests, and adds the set-up methods. */
     List<TestCost> read(List<TestCost> rows, ProductionCounts production) {
         List<TestCost> all = new ArrayList<>();
-        for (int point = 0; point < rows.size(); point++) {
-            TestCost row = rows.get(point);
-            ProductionCounts.Scaffolding work = production.points().get(point);
+        for (int index = 0; index < rows.size(); index++) {
+            TestCost row = rows.get(index);
+            ProductionCounts.Scaffolding work = production.tests().get(index);
             all.add(
                     row.lacksHandedOver() || row.isUnmetered()
                             ? row
-                            : without(row, counts.points().get(point), work));
+                            : without(row, counts.tests().get(index), work));
         }
         Function<TestCost, String> topClass = row -> row.method().className().split("\\$", 2)[0];
         Map<String, List<TestCost>> byClass = rows.stream().collect(Collectors.groupingBy(topClass));
-        Set<String> specs = counts.points().stream()
-                .filter(point -> point.method().name().equals(KOTEST_BODY))
-                .map(PointCounts::className)
+        Set<String> specs = counts.tests().stream()
+                .filter(test -> test.method().name().equals(KOTEST_BODY))
+                .map(TestCounts::className)
                 .collect(Collectors.toSet());
         for (ProductionCounts.SetUp setUp : production.setUps()) {
             if (setUp.details().problem().isEmpty()) {
@@ -85,25 +85,24 @@ record ProductionReader(
     }
 
     private TestCost row(ProductionCounts.SetUp setUp, String suffix) {
-        PointCounts point = setUp.counts();
-        String declaring = point.method().className();
-        boolean ofSuperclass = point.sourceName().equals("<init>") && !declaring.equals(point.className());
-        String name =
-                point.sourceName() + (ofSuperclass ? " of " + SourceNames.withoutPackage(declaring) : "") + suffix;
+        TestCounts test = setUp.counts();
+        String declaring = test.method().className();
+        boolean ofSuperclass = test.sourceName().equals("<init>") && !declaring.equals(test.className());
+        String name = test.sourceName() + (ofSuperclass ? " of " + SourceNames.withoutPackage(declaring) : "") + suffix;
         MethodKey method =
-                MethodKey.normalised(point.className(), name, point.method().descriptor());
+                MethodKey.normalised(test.className(), name, test.method().descriptor());
         TestCost whole = new TestCost(
                 new RowName(method, name),
-                new RowRuns(0, RowReader.single(decoder.of(point.first())), RowReader.later(point, decoder)),
-                Optional.of(names.apply(point, setUp.details())),
+                new RowRuns(0, RowReader.single(decoder.of(test.first())), RowReader.later(test, decoder)),
+                Optional.of(names.apply(test, setUp.details())),
                 RowDetails.SET_UP);
-        return without(whole, point, setUp.scaffolding());
+        return without(whole, test, setUp.scaffolding());
     }
 
-    private TestCost without(TestCost row, PointCounts point, ProductionCounts.Scaffolding work) {
+    private TestCost without(TestCost row, TestCounts test, ProductionCounts.Scaffolding work) {
         TestDetails details = row.details().orElseThrow();
         List<TestDetails.Use> leftOut = names.apply(
-                        point, new CodeCounts.Point(work.first(), work.later(), work.uses(), 0, ""))
+                        test, new CodeCounts.Details(work.first(), work.later(), work.uses(), 0, ""))
                 .uses();
         RunCosts first = RowReader.single(minus(row.first().total(), decoder.of(work.first())));
         return row.with(

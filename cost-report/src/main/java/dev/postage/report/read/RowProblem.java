@@ -18,12 +18,12 @@ record RowProblem(Kind kind, String reason) {
         DAMAGED_COUNTS
     }
 
-    /** Empty if the point has none. Damage on another thread leaves the counts of its own thread intact. */
-    static Optional<RowProblem> of(CodeCounts.Point point) {
-        if (!point.problem().isEmpty()) {
-            return Optional.of(decode(point.problem()));
+    /** Empty if the test has none. Damage on another thread leaves the counts of its own thread intact. */
+    static Optional<RowProblem> of(CodeCounts.Details details) {
+        if (!details.problem().isEmpty()) {
+            return Optional.of(decode(details.problem()));
         }
-        return point.handedOver()
+        return details.handedOver()
                 .map(work -> decode(work.details().problem()))
                 .filter(problem -> problem.kind == Kind.UNCOUNTED_CODE);
     }

@@ -2,9 +2,9 @@ package dev.postage.report.read;
 
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.HandlerRow;
-import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.agent.counts.TestCounts;
 import dev.postage.report.cost.suite.HandedOverCost;
 import dev.postage.report.cost.suite.ProcessCost;
 import dev.postage.report.cost.suite.RowDetails;
@@ -24,25 +24,25 @@ import java.util.stream.IntStream;
 final class ServiceRowReader {
     private ServiceRowReader() {}
 
-    /** @param point an index of the file's points */
-    static RowKind kind(RawCounts counts, int point) {
+    /** @param index an index of the file's tests */
+    static RowKind kind(RawCounts counts, int index) {
         return counts.service()
-                .map(service -> service.rows().get(point).kind())
+                .map(service -> service.rows().get(index).kind())
                 .map(kind -> kind == ServiceCounts.Kind.HANDLER ? RowKind.LISTENER : RowKind.valueOf(kind.name()))
                 .orElse(RowKind.TEST);
     }
 
-    static RowDetails row(RawCounts counts, int point, CountsDecoder decoder) {
+    static RowDetails row(RawCounts counts, int index, CountsDecoder decoder) {
         if (counts.service().isEmpty()) {
             return RowDetails.TEST;
         }
-        PointCounts named = counts.points().get(point);
+        TestCounts named = counts.tests().get(index);
         boolean failed = named.className().isEmpty() && named.sourceName().endsWith(ServiceCounts.FAILED);
         // a handler's runs are judged as requests, unlike those that are nested in a test
         boolean handler = named.className().isEmpty() && HandlerRow.is(named.sourceName());
-        ServiceCounts.Row row = counts.service().get().rows().get(point);
+        ServiceCounts.Row row = counts.service().get().rows().get(index);
         HandedOverCost cost = new HandedOverCost(decoder.of(row.firstHandedOver()), decoder.of(row.laterHandedOver()));
-        return new RowDetails(kind(counts, point), failed, row.nested() && !handler, row.continued(), cost, false);
+        return new RowDetails(kind(counts, index), failed, row.nested() && !handler, row.continued(), cost, false);
     }
 
     /** @param rows those of the same file */
@@ -71,7 +71,7 @@ final class ServiceRowReader {
 
     /** Whether the JVM has run tests, or has loaded test classes and so may have been about to. */
     static boolean runsTests(RawCounts counts) {
-        return IntStream.range(0, counts.points().size()).anyMatch(point -> kind(counts, point) == RowKind.TEST)
+        return IntStream.range(0, counts.tests().size()).anyMatch(index -> kind(counts, index) == RowKind.TEST)
                 || counts.code().stream()
                         .flatMap(code -> code.classFiles().stream())
                         .anyMatch(CodeCounts.ClassFile::ofTests);

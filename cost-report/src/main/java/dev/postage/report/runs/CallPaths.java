@@ -1,7 +1,7 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.HandlerRow;
-import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.RawCounts;
 import java.util.List;
@@ -44,20 +44,21 @@ public final class CallPaths {
      * @param byThread whether each path starts with the name of its thread, with <code>#</code> in place of numbers
      */
     public CallTree measured(boolean byThread) {
-        return window ? betweenMarks(byThread) : whole(byThread);
+        return window ? betweenCheckpoints(byThread) : whole(byThread);
     }
 
     /**
-     * The call tree of the deliveries or, if there is no delivery point, of the run's {@link Laps}. Empty if it has
+     * The call tree of the deliveries or, if there is no delivery point, of the run's {@link LoopIterations}. Empty if it has
      * neither.
      *
      * @param byThread as in {@link #measured}
      */
-    public CallTree betweenMarks(boolean byThread) {
+    public CallTree betweenCheckpoints(boolean byThread) {
         return tree(
                 threads,
                 byThread,
-                (paths, path) -> at(paths, path, Mark.Kind.LAST_END).minus(at(paths, path, Mark.Kind.FIRST_BEGIN)));
+                (paths, path) ->
+                        at(paths, path, Checkpoint.Kind.LAST_END).minus(at(paths, path, Checkpoint.Kind.FIRST_BEGIN)));
     }
 
     /**
@@ -66,7 +67,7 @@ public final class CallPaths {
      * @param byThread as in {@link #measured}
      */
     public CallTree whole(boolean byThread) {
-        return tree(threads, byThread, (paths, path) -> at(paths, path, Mark.Kind.EXIT));
+        return tree(threads, byThread, (paths, path) -> at(paths, path, Checkpoint.Kind.EXIT));
     }
 
     /** The same for the threads that hold the work of a row. */
@@ -74,7 +75,7 @@ public final class CallPaths {
         List<PathCounts> named = threads.stream()
                 .filter(paths -> HandlerRow.includes(row, paths.thread()))
                 .toList();
-        return tree(named, false, (paths, path) -> at(paths, path, Mark.Kind.EXIT));
+        return tree(named, false, (paths, path) -> at(paths, path, Checkpoint.Kind.EXIT));
     }
 
     private CallTree tree(List<PathCounts> selected, boolean byThread, BiFunction<PathCounts, Integer, Counts> counts) {
@@ -96,20 +97,20 @@ public final class CallPaths {
     }
 
     private MethodKey method(PathCounts paths, int path) {
-        int method = paths.at(path, Mark.Kind.EXIT).method();
+        int method = paths.at(path, Checkpoint.Kind.EXIT).method();
         return method == PathCounts.LIMIT_REACHED ? LIMIT_REACHED : methods.get(method);
     }
 
-    private Counts at(PathCounts paths, int path, Mark.Kind mark) {
-        return decoder.of(paths.at(path, mark));
+    private Counts at(PathCounts paths, int path, Checkpoint.Kind checkpoint) {
+        return decoder.of(paths.at(path, checkpoint));
     }
 
-    /** The sum over all paths at a mark. Like any other sum, it is rejected if it is out of range. */
-    Counts total(Mark.Kind mark) throws RunException {
+    /** The sum over all paths at a checkpoint. Like any other sum, it is rejected if it is out of range. */
+    Counts total(Checkpoint.Kind checkpoint) throws RunException {
         Counts total = Counts.ZERO;
         for (PathCounts paths : threads) {
             for (int i = 0; i < paths.size(); i++) {
-                total = SnapshotSums.inRange(total.plus(SnapshotSums.inRange(at(paths, i, mark))));
+                total = SnapshotSums.inRange(total.plus(SnapshotSums.inRange(at(paths, i, checkpoint))));
             }
         }
         return MethodEntries.removedFrom(total);

@@ -1,9 +1,9 @@
 package dev.postage.report.runs;
 
-import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.ServiceCounts.Kind;
+import dev.postage.agent.counts.TestCounts;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,21 +28,21 @@ public record HandledRequests(long requests, long failures, Counts first, long i
         CountsDecoder decoder = new CountsDecoder(counts);
         List<ServiceCounts.Row> rows = counts.service().map(ServiceCounts::rows).orElse(List.of());
         for (int i = 0; i < rows.size(); i++) {
-            PointCounts point = counts.points().get(i);
+            TestCounts test = counts.tests().get(i);
             Kind kind = rows.get(i).kind();
             if (kind != Kind.TEST && kind != Kind.JOB) {
-                long instructions = point.first().instructions() + point.later().instructions();
-                HandledRequests handled = new HandledRequests(
-                        point.runs(), point.thrown(), decoder.of(point.first()), instructions, kind);
-                byName.merge(name(point), handled, HandledRequests::plus);
+                long instructions = test.first().instructions() + test.later().instructions();
+                HandledRequests handled =
+                        new HandledRequests(test.runs(), test.thrown(), decoder.of(test.first()), instructions, kind);
+                byName.merge(name(test), handled, HandledRequests::plus);
             }
         }
         return byName;
     }
 
-    /** The name of the row that a point of a counts file has. */
-    public static String name(PointCounts point) {
-        return point.className().isEmpty() ? point.sourceName() : point.className() + "." + point.sourceName();
+    /** The name of the row that a test of a counts file has. */
+    public static String name(TestCounts test) {
+        return test.className().isEmpty() ? test.sourceName() : test.className() + "." + test.sourceName();
     }
 
     /** Whether no framework has announced them: the agent only saw library code call the method again and again. */

@@ -27,7 +27,7 @@ public record Middle(
      * Whether the last messages cost the same as those in the middle, within 10 % to allow for the end of the run. If
      * not, the two parts handled different kinds of message.
      */
-    public boolean goesOn() {
+    public boolean runContinues() {
         double inMiddle = (double) tally.total().instructions() / messages;
         double atEnd = (double) end.instructions() / endMessages;
         return Math.abs(atEnd - inMiddle) <= inMiddle / START_AND_END_DIVISOR;

@@ -89,7 +89,7 @@ public final class PoolGrowth {
                 counts.snapshots(),
                 counts.paths(),
                 counts.deliverers(),
-                counts.points(),
+                counts.tests(),
                 counts.metrics(),
                 later.live(),
                 counts.mixes(),

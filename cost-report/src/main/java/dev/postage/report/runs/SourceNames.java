@@ -30,7 +30,7 @@ public final class SourceNames {
     }
 
     /** The name of the method that AspectJ has moved code out of; any other name stays as it is. */
-    public static String unwoven(String method) {
+    public static String withoutAspectJSuffix(String method) {
         int body = method.indexOf("_aroundBody");
         return body < 0 ? method : method.substring(0, body).replaceFirst("^(init|clinit)\\$$", "<$1>");
     }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param handovers work handed to other threads and not followed, by the number of deliveries that had ended
  * @param elsewhere the methods of the threads that are not selected, over the whole run
  * @param peers the measured time that the selected threads waited for peers
- * @param laps empty with a delivery point, and if the agent found no loop
+ * @param iterations empty with a delivery point, and if the agent found no loop
  */
 public record ThreadActivity(
         SortedMap<String, ThreadTotals> totals,
@@ -22,7 +22,7 @@ public record ThreadActivity(
         SortedMap<Long, Handovers> handovers,
         UncountedMethods elsewhere,
         Peers peers,
-        Optional<Laps> laps) {
+        Optional<LoopIterations> iterations) {
 
     public ThreadActivity {
         totals = Collections.unmodifiableSortedMap(new TreeMap<>(totals));

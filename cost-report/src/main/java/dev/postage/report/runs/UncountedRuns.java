@@ -23,13 +23,12 @@ public record UncountedRuns(Map<String, String> byRow, String inBackground, long
 
     static UncountedRuns in(RawCounts counts) {
         Map<String, String> byRow = new HashMap<>();
-        List<CodeCounts.Point> points = counts.code().map(CodeCounts::points).orElse(List.of());
-        for (int i = 0; i < points.size(); i++) {
-            String problem = points.get(i).problem();
+        List<CodeCounts.Details> tests = counts.code().map(CodeCounts::tests).orElse(List.of());
+        for (int i = 0; i < tests.size(); i++) {
+            String problem = tests.get(i).problem();
             if (problem.startsWith(UncountedCode.PROBLEM)) {
                 byRow.put(
-                        HandledRequests.name(counts.points().get(i)),
-                        problem.substring(UncountedCode.PROBLEM.length()));
+                        HandledRequests.name(counts.tests().get(i)), problem.substring(UncountedCode.PROBLEM.length()));
             }
         }
         String[] background = counts.fingerprint()

@@ -3,7 +3,7 @@ package dev.postage.report.cli;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.TestCounts;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
@@ -50,32 +50,31 @@ abstract class BuiltProjectFixture extends ReadCommandFixture {
         List<MethodName> methods = new ArrayList<>(load(classes, false, files));
         int ofMain = methods.size();
         methods.addAll(load(testClasses, true, files));
-        List<PointCounts> points =
-                methods.stream().skip(ofMain).map(this::point).toList();
-        List<CodeCounts.Point> details = IntStream.range(ofMain, methods.size())
+        List<TestCounts> rows = methods.stream().skip(ofMain).map(this::test).toList();
+        List<CodeCounts.Details> details = IntStream.range(ofMain, methods.size())
                 .mapToObj(test -> details(ofMain, test))
                 .toList();
         List<CodeCounts.Unit> units =
                 methods.stream().<CodeCounts.Unit>map(CodeCounts.Method::new).toList();
-        CountsWriter.write(CartCountsFile.file(points, new CodeCounts(files, units, details)), Path.of(counts()));
+        CountsWriter.write(CartCountsFile.file(rows, new CodeCounts(files, units, details)), Path.of(counts()));
     }
 
-    private PointCounts point(MethodName test) {
-        PointCounts.Cost run = new PointCounts.Cost(instructions, 0, 0);
-        PointCounts.Cost later = runs > 1 ? run : NONE;
-        return new PointCounts(
+    private TestCounts test(MethodName test) {
+        TestCounts.Cost run = new TestCounts.Cost(instructions, 0, 0);
+        TestCounts.Cost later = runs > 1 ? run : NONE;
+        return new TestCounts(
                 test.className(),
                 test,
                 runs,
                 thrown,
                 run,
-                new PointCounts.Cost((runs - 1) * instructions, 0, 0),
+                new TestCounts.Cost((runs - 1) * instructions, 0, 0),
                 later,
                 later);
     }
 
-    private static CodeCounts.Point details(int mainMethods, int test) {
-        return new CodeCounts.Point(
+    private static CodeCounts.Details details(int mainMethods, int test) {
+        return new CodeCounts.Details(
                 NONE,
                 NONE,
                 IntStream.concat(IntStream.range(0, mainMethods), IntStream.of(test))

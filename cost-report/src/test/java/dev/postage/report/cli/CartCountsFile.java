@@ -1,14 +1,14 @@
 package dev.postage.report.cli;
 
+import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
-import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.PointCounts;
-import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
+import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.TestCounts.Cost;
 import dev.postage.report.sample.Sources;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,8 +34,8 @@ final class CartCountsFile {
     boolean overloaded;
 
     private final String cart;
-    private final List<PointCounts> points = new ArrayList<>();
-    private final List<CodeCounts.Point> details = new ArrayList<>();
+    private final List<TestCounts> tests = new ArrayList<>();
+    private final List<CodeCounts.Details> details = new ArrayList<>();
 
     /** The arguments are the versions of the two methods. A higher one allocates more. */
     CartCountsFile(int add, int pay) {
@@ -49,9 +49,9 @@ final class CartCountsFile {
                 .filter(name::contains)
                 .map(method -> new CodeCounts.Use(METHODS.indexOf(method), (instructions + handedOver) / 2, 0, 0))
                 .toList();
-        CodeCounts.Point elsewhere = new CodeCounts.Point(NONE, NONE, handedOver > 0 ? uses : List.of(), 0, "");
-        points.add(ReadCommandFixture.once(name, "()V", instructions + oneTime));
-        details.add(new CodeCounts.Point(
+        CodeCounts.Details elsewhere = new CodeCounts.Details(NONE, NONE, handedOver > 0 ? uses : List.of(), 0, "");
+        tests.add(ReadCommandFixture.once(name, "()V", instructions + oneTime));
+        details.add(new CodeCounts.Details(
                 new Cost(oneTime, 0, 0),
                 NONE,
                 handedOver > 0 ? List.of() : uses,
@@ -65,16 +65,16 @@ final class CartCountsFile {
 
     /** Writes it into a folder, and returns its name. */
     String write(Path folder) throws IOException {
-        CountsWriter.write(file(points, code(folder)), folder.resolve("cart.counts"));
+        CountsWriter.write(file(tests, code(folder)), folder.resolve("cart.counts"));
         return "cart.counts";
     }
 
-    static RawCounts file(List<PointCounts> points, CodeCounts code) {
-        return file(points, code, Map.of());
+    static RawCounts file(List<TestCounts> tests, CodeCounts code) {
+        return file(tests, code, Map.of());
     }
 
     /** @param platform replaces or adds entries of the fingerprint */
-    static RawCounts file(List<PointCounts> points, CodeCounts code, Map<String, String> platform) {
+    static RawCounts file(List<TestCounts> tests, CodeCounts code, Map<String, String> platform) {
         TreeMap<String, String> conditions =
                 new TreeMap<>(Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics"));
         conditions.putAll(platform);
@@ -84,10 +84,10 @@ final class CartCountsFile {
                 new Coverage(1, 1, 0, 0, List.of(), List.of()),
                 List.of(),
                 List.of(),
-                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
+                List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of())),
                 List.of(),
                 List.of(),
-                points,
+                tests,
                 List.of(),
                 Optional.empty(),
                 List.of(),
@@ -97,7 +97,7 @@ final class CartCountsFile {
 
     private CodeCounts code(Path folder) throws IOException {
         String source = overloaded ? cart.replace("pay()", "add(int count)") : cart;
-        String tests = points.stream()
+        String methods = tests.stream()
                 .map(test -> "void " + test.sourceName() + "() {}")
                 .collect(Collectors.joining(" ", "package shop; class CartTest {", "}"));
         return new CodeCounts(
@@ -108,7 +108,7 @@ final class CartCountsFile {
                                         .get(0)),
                         new CodeCounts.ClassFile(
                                 true,
-                                Sources.classFiles(folder, "CartTest", tests).get(0))),
+                                Sources.classFiles(folder, "CartTest", methods).get(0))),
                 METHODS.stream()
                         .<CodeCounts.Unit>map(method -> new CodeCounts.Method(nameOf(method)))
                         .toList(),

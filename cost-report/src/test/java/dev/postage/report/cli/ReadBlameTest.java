@@ -6,8 +6,8 @@ import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.OwnResource;
-import dev.postage.agent.counts.PointCounts;
-import dev.postage.agent.counts.PointCounts.Cost;
+import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.TestCounts.Cost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.result.AcceptedCosts;
@@ -189,8 +189,8 @@ final class ReadBlameTest extends ReadCommandFixture {
 
     private void counts(IntToLongFunction instructions) throws IOException {
         List<CodeCounts.Unit> units = new ArrayList<>(List.of(jar("json-api"), jar("json-bind")));
-        List<PointCounts> points = new ArrayList<>();
-        List<CodeCounts.Point> details = new ArrayList<>();
+        List<TestCounts> tests = new ArrayList<>();
+        List<CodeCounts.Details> details = new ArrayList<>();
         StringBuilder cart = new StringBuilder("class Cart { Object kept;");
         for (int test = 0; test < TESTS; test++) {
             cart.append("\nvoid m" + test + "() { kept = " + (test < editedMethods ? "\"a\".split(\"a+\")" : "\"a\"")
@@ -198,16 +198,16 @@ final class ReadBlameTest extends ReadCommandFixture {
             units.add(new CodeCounts.Method(new MethodName("Cart", "m" + test, "()V")));
             Cost one = new Cost(instructions.applyAsLong(test), 218, 0);
             Cost ten = new Cost(10 * one.instructions(), objects, 0);
-            points.add(new PointCounts(
+            tests.add(new TestCounts(
                     "CartTest", new MethodName("CartTest", "t" + test, "()V"), 11, 0, one, ten, one, one));
-            details.add(new CodeCounts.Point(
+            details.add(new CodeCounts.Details(
                     NONE, NONE, List.of(use(0, 2_000 + release), use(1, bindInstructions), use(2 + test, 3)), 0, ""));
         }
         byte[] compiled = Sources.classFiles(folder, "Cart", cart + "}", "--release", "17")
                 .get(0);
         CodeCounts code = new CodeCounts(List.of(new CodeCounts.ClassFile(false, compiled)), units, details)
                 .withResources(Optional.of(resources));
-        CountsWriter.write(CartCountsFile.file(points, code), folder.resolve("suite.counts"));
+        CountsWriter.write(CartCountsFile.file(tests, code), folder.resolve("suite.counts"));
     }
 
     private CodeCounts.Unit jar(String artifact) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.PointCounts;
-import dev.postage.agent.counts.PointCounts.Cost;
+import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.TestCounts.Cost;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.Sources;
 import java.io.IOException;
@@ -43,12 +43,12 @@ final class ReadGateTest extends ReadCommandFixture {
     private void counts(String file, String body, Run... tests) throws IOException {
         String source =
                 "class Cart { Object kept;\nvoid fill() { " + body + " }\nint weigh() { return " + weight + "; } }";
-        List<PointCounts> points = new ArrayList<>();
-        List<CodeCounts.Point> details = new ArrayList<>();
+        List<TestCounts> rows = new ArrayList<>();
+        List<CodeCounts.Details> details = new ArrayList<>();
         for (Run test : tests) {
-            points.add(new PointCounts(
-                    "T", new MethodName("T", "test" + points.size(), "()V"), 1, 0, test.cost(), NONE, NONE, NONE));
-            details.add(new CodeCounts.Point(
+            rows.add(new TestCounts(
+                    "T", new MethodName("T", "test" + rows.size(), "()V"), 1, 0, test.cost(), NONE, NONE, NONE));
+            details.add(new CodeCounts.Details(
                     NONE,
                     NONE,
                     Stream.of(0, 1)
@@ -64,7 +64,7 @@ final class ReadGateTest extends ReadCommandFixture {
                         new CodeCounts.Method(new MethodName("Cart", "fill", "()V")),
                         new CodeCounts.Method(new MethodName("Cart", "weigh", "()I"))),
                 details);
-        CountsWriter.write(CartCountsFile.file(points, code), folder.resolve(file));
+        CountsWriter.write(CartCountsFile.file(rows, code), folder.resolve(file));
     }
 
     private void save(String body, Run... tests) throws IOException {

@@ -3,9 +3,9 @@ package dev.postage.report.cost;
 import static dev.postage.report.sample.Samples.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Mark;
+import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.Snapshot;
-import dev.postage.report.runs.Laps;
+import dev.postage.report.runs.LoopIterations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
@@ -47,7 +47,7 @@ final class ProportionalityTest {
     void theLapsOfTheLargestRunStandInForARunThatHadNotWarmedUp() throws RunException {
         assertThat(Proportionality.holds(List.of(run(1, -9, 0), run(20, 0, 0), run(40, 0, 0))))
                 .isFalse();
-        assertThat(Proportionality.holds(List.of(run(1, -9, 0), run(20, 0, 0), withLaps(10, 0, 0))))
+        assertThat(Proportionality.holds(List.of(run(1, -9, 0), run(20, 0, 0), withIterations(10, 0, 0))))
                 .isTrue();
     }
 
@@ -58,21 +58,24 @@ final class ProportionalityTest {
         "the larger one was elsewhere, 0, 10, 0, 1",
         "a message takes two laps, 0, 5, 0, 0"
     })
-    void lapsThatDoNotMatchCallForControlRuns(String why, long inLower, long messages, long inLaps, long inUpper)
+    void lapsThatDoNotMatchCallForControlRuns(String why, long inLower, long messages, long inIterations, long inUpper)
             throws RunException {
-        List<Run> runs = List.of(run(1, -9, 0), run(20, inLower, 0), withLaps(messages, inLaps, inUpper));
+        List<Run> runs = List.of(run(1, -9, 0), run(20, inLower, 0), withIterations(messages, inIterations, inUpper));
 
         assertThat(Proportionality.holds(runs)).as(why).isFalse();
     }
 
     @ParameterizedTest
     @CsvSource({"10, 0, true", "10, 1, false", "5, 0, false"})
-    void lapsStandForMessagesOnlyIfEveryMethodCostsTheSame(long messages, long inLaps, boolean match)
+    void lapsStandForMessagesOnlyIfEveryMethodCostsTheSame(long messages, long inIterations, boolean match)
             throws RunException {
-        Laps laps = withLaps(messages, inLaps, inLaps).activity().laps().orElseThrow();
+        LoopIterations iterations = withIterations(messages, inIterations, inIterations)
+                .activity()
+                .iterations()
+                .orElseThrow();
         Tally steady = run(40, 0, 0).whole().minus(run(20, 0, 0).whole());
 
-        assertThat(laps.match(steady, 20)).isEqualTo(match);
+        assertThat(iterations.match(steady, 20)).isEqualTo(match);
     }
 
     @Test
@@ -98,11 +101,11 @@ final class ProportionalityTest {
     }
 
     /** A run of 40 messages, with marks around ten laps in which it handles so many of them. */
-    private static Run withLaps(long messages, long moreInLaps, long moreAtExit) throws RunException {
+    private static Run withIterations(long messages, long moreInIterations, long moreAtExit) throws RunException {
         List<Snapshot> snapshots = List.of(
-                program(0, 0).snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 21), 20),
-                program(moreInLaps, 0).snapshot(new Mark(Mark.Kind.LAST_END, 30), 20 + messages),
-                program(moreAtExit, 0).snapshot(new Mark(Mark.Kind.EXIT, 0), 40));
+                program(0, 0).snapshot(new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, 21), 20),
+                program(moreInIterations, 0).snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, 30), 20 + messages),
+                program(moreAtExit, 0).snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), 40));
         return Run.whole(40, program(0, 0).raw(0, snapshots), ThreadFilter.standard());
     }
 

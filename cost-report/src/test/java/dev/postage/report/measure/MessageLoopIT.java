@@ -11,7 +11,7 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.programs.MessageLoops;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.Laps;
+import dev.postage.report.runs.LoopIterations;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.ThreadFilter;
@@ -124,7 +124,7 @@ final class MessageLoopIT {
     void theSnapshotsTakeNoneOfTheProgramsHashCodes() throws Exception {
         Run run = engine.trial(plan("hashing"), 200, listener);
 
-        assertThat(run.activity().laps()).map(Laps::count).contains(50L);
+        assertThat(run.activity().iterations()).map(LoopIterations::count).contains(50L);
     }
 
     @Test

@@ -36,9 +36,9 @@ final class PeakMeasurementTest {
 
     @Test
     void aLapThatIsTooSmallForAMessageGivesNoPeak() {
-        PeakMemory lap = watched(100, 0, 4_999, 0);
+        PeakMemory iteration = watched(100, 0, 4_999, 0);
 
-        assertThat(PeakMeasurement.of(lap, lap, 10_000).problem()).contains(PeakMemory.NO_MESSAGE);
+        assertThat(PeakMeasurement.of(iteration, iteration, 10_000).problem()).contains(PeakMemory.NO_MESSAGE);
     }
 
     @Test

@@ -110,7 +110,7 @@ class UncountedRunsTest {
                 sample.snapshots(),
                 sample.paths(),
                 sample.deliverers(),
-                sample.points(),
+                sample.tests(),
                 sample.metrics(),
                 Optional.empty(),
                 sample.mixes(),

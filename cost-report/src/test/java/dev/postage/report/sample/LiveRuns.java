@@ -34,7 +34,7 @@ public final class LiveRuns {
                 counts.snapshots(),
                 counts.paths(),
                 counts.deliverers(),
-                counts.points(),
+                counts.tests(),
                 counts.metrics(),
                 live,
                 counts.mixes(),

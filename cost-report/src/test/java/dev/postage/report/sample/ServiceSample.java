@@ -1,17 +1,17 @@
 package dev.postage.report.sample;
 
+import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.ItemCount;
-import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
-import dev.postage.agent.counts.PointCounts;
-import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.Snapshot;
+import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.TestCounts.Cost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public final class ServiceSample {
     private static final long FIRST_INSTRUCTIONS = 9_000_000;
 
     private final long sinceMs;
-    private final Map<String, PointCounts> points = new TreeMap<>();
+    private final Map<String, TestCounts> tests = new TreeMap<>();
 
     /** A JVM whose first request began at this second. */
     public ServiceSample(long second) {
@@ -37,9 +37,9 @@ public final class ServiceSample {
     /** Sets the totals of a row: an expensive first request, and later ones with this many instructions each. */
     public ServiceSample row(String name, long count, long instructions) {
         Cost each = count > 1 ? cost(1, instructions).with(List.of()) : NONE;
-        points.put(
+        tests.put(
                 name,
-                new PointCounts(
+                new TestCounts(
                         "",
                         new MethodName("", name, ""),
                         count,
@@ -74,10 +74,10 @@ public final class ServiceSample {
                 new Coverage(1, 1, 0, 0, List.of(), List.of()),
                 List.of(),
                 List.of(),
-                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
+                List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of())),
                 List.of(),
                 List.of(),
-                List.copyOf(points.values()),
+                List.copyOf(tests.values()),
                 List.of(new CountedMetric("sql.statements", "")),
                 Optional.empty(),
                 List.of(),
@@ -92,7 +92,7 @@ public final class ServiceSample {
                 untilMs,
                 true,
                 0,
-                Collections.nCopies(points.size(), row),
+                Collections.nCopies(tests.size(), row),
                 List.of(
                         new ServiceCounts.Background(ServiceCounts.STARTUP, new Cost(70_000_000, 0, 0)),
                         new ServiceCounts.Background("timer-*", new Cost(50 * (untilMs - sinceMs), 0, 0))));

@@ -1,7 +1,7 @@
 package dev.postage.frameworks;
 
 import dev.postage.agent.counts.MetricCount;
-import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.sites.BuiltInMetric;
 
 /** The requests of a row, their total units of {@link Work}, and the fewest and most units of any request but the first. */
@@ -17,16 +17,16 @@ public record Row(long requests, long units, long fewest, long most) {
         return new Row(messages - inFirstBatch + 1, messages * units, units, units);
     }
 
-    static Row of(PointCounts point) {
+    static Row of(TestCounts test) {
         return new Row(
-                point.runs(),
-                unitsIn(point.first()) + unitsIn(point.later()),
-                unitsIn(point.lowest()),
-                unitsIn(point.highest()));
+                test.runs(),
+                unitsIn(test.first()) + unitsIn(test.later()),
+                unitsIn(test.lowest()),
+                unitsIn(test.highest()));
     }
 
     /** The units of work in a cost. */
-    public static long unitsIn(PointCounts.Cost cost) {
+    public static long unitsIn(TestCounts.Cost cost) {
         return cost.extra().stream()
                 .filter(count -> count.metric() == BuiltInMetric.COUNT)
                 .mapToLong(MetricCount::value)

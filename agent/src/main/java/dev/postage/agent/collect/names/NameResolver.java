@@ -53,7 +53,7 @@ public final class NameResolver {
                 threads.add(counts(thread));
             }
         }
-        return new Snapshot(copy.mark, threads);
+        return new Snapshot(copy.checkpoint, threads);
     }
 
     static boolean matches(String name, List<Pattern> patterns) {
@@ -92,7 +92,7 @@ public final class NameResolver {
                 if (site.method() != AllocationSite.ANY_METHOD) {
                     sums.madeBy(method(named, site.method()), blocks, bytes);
                 }
-                if (!named.apart[i]) {
+                if (!named.countedElsewhere[i]) {
                     sums.madeOf(type(named, i), blocks, bytes);
                 }
             }
@@ -180,7 +180,7 @@ public final class NameResolver {
             AllocationSite site = named.allocations[i];
             int slot = place + site.slot() - path.method;
             long blocks = counts[slot];
-            if (blocks != 0 && !named.apart[i]) {
+            if (blocks != 0 && !named.countedElsewhere[i]) {
                 long bytes = site.measured() ? counts[slot + 1] : blocks * blockBytes(named, path.classNumber, i);
                 made.add(allocated(named, i), blocks, bytes);
             }

@@ -39,7 +39,7 @@ final class ResolvedClass {
     final int[] types;
 
     /** For each allocation site, whether its type is known only at run time and is counted in that type's own page. */
-    final boolean[] apart;
+    final boolean[] countedElsewhere;
 
     /** For each metric site, what {@link #work} returns; 0 until needed, which is not the number of any work. */
     private final int[] work;
@@ -62,10 +62,10 @@ final class ResolvedClass {
         allocated = filled(allocations.length, -1);
         types = filled(allocations.length, -1);
         blockBytes = new long[allocations.length];
-        apart = new boolean[allocations.length];
-        for (int i = 0; i < apart.length; i++) {
+        countedElsewhere = new boolean[allocations.length];
+        for (int i = 0; i < countedElsewhere.length; i++) {
             blockBytes[i] = -1;
-            apart[i] = allocations[i].type().equals(AllocationSite.COUNTED_APART);
+            countedElsewhere[i] = allocations[i].type().equals(AllocationSite.COUNTED_ELSEWHERE);
         }
     }
 

@@ -94,7 +94,7 @@ public final class BackgroundCosts {
                         copies.get(ServiceCounts.INCOMPLETE));
             }
             for (ThreadSnapshot sum : ended.sums()) {
-                group(copies, sum.name).add(sum.outsidePoints(), 0);
+                group(copies, sum.name).add(sum.outsideRows(), 0);
             }
         } finally {
             ended.release();

@@ -9,8 +9,8 @@ import dev.postage.agent.collect.totals.InvocationDetails;
 import dev.postage.agent.collect.totals.MethodMeters;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.ProductionCounts;
+import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
 import dev.postage.agent.sites.SiteRegistry;
@@ -27,7 +27,7 @@ public final class CodeCountsBuilder {
     private final MethodMeters methods;
     private final Map<Long, Integer> indexes = new HashMap<>();
     private final List<CodeCounts.Unit> units = new ArrayList<>();
-    private final List<CodeCounts.Point> points = new ArrayList<>();
+    private final List<CodeCounts.Details> tests = new ArrayList<>();
     private final List<ProductionCounts.Scaffolding> scaffolding = new ArrayList<>();
     private final List<ProductionCounts.SetUp> setUps = new ArrayList<>();
 
@@ -37,13 +37,13 @@ public final class CodeCountsBuilder {
         this.origins = origins;
     }
 
-    /** Adds the next point. */
-    void add(CodeCounts.Point point) {
-        points.add(point);
+    /** Adds the next row. */
+    void add(CodeCounts.Details details) {
+        tests.add(details);
     }
 
-    void add(ProductionCounts.Scaffolding ofPoint) {
-        scaffolding.add(ofPoint);
+    void add(ProductionCounts.Scaffolding ofTest) {
+        scaffolding.add(ofTest);
     }
 
     void add(ProductionCounts.SetUp setUp) {
@@ -51,7 +51,7 @@ public final class CodeCountsBuilder {
     }
 
     /** Names the details of a first run and of the later ones. */
-    CodeCounts.Point point(InvocationDetails first, InvocationDetails later) {
+    CodeCounts.Details details(InvocationDetails first, InvocationDetails later) {
         InvocationDetails all = first.plus(later, 1);
         long[] rows = all.code.toArray();
         List<CodeCounts.Use> uses = new ArrayList<>();
@@ -62,11 +62,11 @@ public final class CodeCountsBuilder {
         String problem = all.overflow == null
                 ? all.problem
                 : Recursion.explain(all.problem, all.overflow.getStackTrace(), units);
-        return new CodeCounts.Point(oneTime(first), oneTime(later), uses, all.arguments, problem)
+        return new CodeCounts.Details(oneTime(first), oneTime(later), uses, all.arguments, problem)
                 .with(methods.named(all.inclusive));
     }
 
-    private static PointCounts.Cost oneTime(InvocationDetails runs) {
+    private static TestCounts.Cost oneTime(InvocationDetails runs) {
         return new InvocationCost(runs.oneTime, null, InvocationDetails.NONE).counts();
     }
 
@@ -95,6 +95,6 @@ public final class CodeCountsBuilder {
         Optional<ProductionCounts> production = PostageMethodCosts.on
                 ? Optional.of(new ProductionCounts(scaffolding, setUps, methods.named(background)))
                 : Optional.empty();
-        return new CodeCounts(origins.ownClassFiles(), units, points, origins.ownResources(), production);
+        return new CodeCounts(origins.ownClassFiles(), units, tests, origins.ownResources(), production);
     }
 }

@@ -71,7 +71,7 @@ public final class HandedOverCosts {
                 inLater.counts(),
                 all.lowest(false),
                 all.highest(false),
-                code.point(inFirst.details, inLater.details).uses());
+                code.details(inFirst.details, inLater.details).uses());
     }
 
     /** Empty if the work of no run was followed. */
@@ -83,7 +83,7 @@ public final class HandedOverCosts {
                         later.counts(),
                         extremes.lowest(true),
                         extremes.highest(true),
-                        code.point(first.details, later.details),
+                        code.details(first.details, later.details),
                         unfinished));
     }
 }

@@ -4,9 +4,9 @@ import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.collect.totals.CodeUse;
 import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.agent.counts.TestCounts;
 import java.util.List;
 
 /**
@@ -38,7 +38,7 @@ public final class InvocationStatistics {
 
     public volatile ServiceCounts.Kind kind = ServiceCounts.Kind.TEST;
 
-    /** Whether any run has also counted towards another point. */
+    /** Whether any run has also counted towards another row. */
     public volatile boolean nested;
 
     /** Whether it declares tests, and so counts as set-up and not as a test. */
@@ -146,8 +146,8 @@ public final class InvocationStatistics {
         }
     }
 
-    /** Adds this point to the lists of the counts file, unless no run has ended. */
-    public void addTo(List<PointCounts> counts, List<ServiceCounts.Row> rows, CodeCountsBuilder code) {
+    /** Adds this row to the lists of the counts file, unless no run has ended. */
+    public void addTo(List<TestCounts> counts, List<ServiceCounts.Row> rows, CodeCountsBuilder code) {
         if (container) {
             addAsSetUp(code);
             return;
@@ -164,7 +164,7 @@ public final class InvocationStatistics {
             ofLater = later;
         }
         // this reads jars, for which requests must not wait
-        code.add(code.point(ofFirst.details, ofLater.details).with(handedOver.counts(code)));
+        code.add(code.details(ofFirst.details, ofLater.details).with(handedOver.counts(code)));
         if (PostageMethodCosts.on) {
             code.add(handedOver.scaffolding(ofFirst, ofLater, extremes, code));
         }
@@ -180,15 +180,15 @@ public final class InvocationStatistics {
             InvocationCost ofLater = others.plus(later, false);
             code.add(new ProductionCounts.SetUp(
                     counts(ofFirst, ofLater, others.extremes(extremes)),
-                    code.point(ofFirst.details, ofLater.details),
+                    code.details(ofFirst.details, ofLater.details),
                     others.scaffolding(first, later, extremes, code)));
         }
     }
 
-    private PointCounts counts(InvocationCost ofFirst, InvocationCost ofLater, Extremes range) {
+    private TestCounts counts(InvocationCost ofFirst, InvocationCost ofLater, Extremes range) {
         // a counts file has no source names for set-up
         String name = container ? sourceName.concat(ProductionCounts.CONTAINER) : method.name();
-        return new PointCounts(
+        return new TestCounts(
                 className,
                 new MethodName(method.className(), name, method.descriptor()),
                 runs,

@@ -10,21 +10,21 @@ public final class SuspendedInvocation {
     /** Null unless it is a test whose tasks are followed. */
     public final TestRun test;
 
-    private final InvocationStatistics point;
+    private final InvocationStatistics statistics;
     private InvocationCost cost;
     private int running;
     private boolean completed;
     private boolean thrown;
     private boolean reported;
 
-    public SuspendedInvocation(InvocationStatistics point, TestRun test) {
+    public SuspendedInvocation(InvocationStatistics statistics, TestRun test) {
         this.test = test;
-        this.point = point;
-        this.cost = InvocationCost.zero(point.width());
+        this.statistics = statistics;
+        this.cost = InvocationCost.zero(statistics.width());
     }
 
-    public InvocationStatistics point() {
-        return point;
+    public InvocationStatistics statistics() {
+        return statistics;
     }
 
     public synchronized void sliceBegins() {
@@ -60,7 +60,7 @@ public final class SuspendedInvocation {
         if (!reported) {
             reported = true;
             if (test == null) {
-                point.add(cost, thrown);
+                statistics.add(cost, thrown);
             } else {
                 test.finish(cost, thrown);
             }

@@ -6,7 +6,7 @@ import dev.postage.agent.collect.totals.InvocationCost;
 /** Adds up the work that one run of a test has handed over. It waits here until the run ends, because a skipped run has no cost. Thread-safe. */
 public final class TestRun extends PostageTest {
 
-    public final InvocationStatistics point;
+    public final InvocationStatistics statistics;
 
     /** The test that has called this one, or null. */
     private final TestRun caller;
@@ -14,19 +14,19 @@ public final class TestRun extends PostageTest {
     private InvocationCost waiting;
     private volatile boolean thrown;
 
-    /** Its totals on all threads; null until it has been added to its point. */
+    /** Its totals on all threads; null until it has been added to its row. */
     private RunTotals totals;
 
-    public TestRun(InvocationStatistics point, TestRun caller, boolean suspends) {
+    public TestRun(InvocationStatistics statistics, TestRun caller, boolean suspends) {
         super(!suspends);
-        this.point = point;
+        this.statistics = statistics;
         this.caller = caller;
     }
 
     /** Adds work that another thread has done, even after the run has ended. */
     public synchronized void add(InvocationCost cost) {
         if (totals != null) {
-            point.handedOver.grow(totals, cost);
+            statistics.handedOver.grow(totals, cost);
         } else {
             waiting = waiting == null ? cost : waiting.plus(cost);
         }
@@ -42,9 +42,9 @@ public final class TestRun extends PostageTest {
         }
         markFinished();
         thrown = byException;
-        totals = point.handedOver.add(own, point.add(own, byException), handedOver);
+        totals = statistics.handedOver.add(own, statistics.add(own, byException), handedOver);
         if (waiting != null) {
-            point.handedOver.grow(totals, waiting);
+            statistics.handedOver.grow(totals, waiting);
             waiting = null;
         }
     }

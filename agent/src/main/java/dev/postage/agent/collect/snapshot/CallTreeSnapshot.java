@@ -63,7 +63,7 @@ public final class CallTreeSnapshot {
 
     /** The totals of a live tree's work outside tests and requests. If only those have paths, it is in the overflow paths. */
     public static long[][] backgroundPages(PostageTree tree) {
-        if (!PostagePathTracker.startsAtPoints) {
+        if (!PostagePathTracker.startsAtRows) {
             return pages(tree);
         }
         int paths = tree.number;

@@ -19,14 +19,14 @@ public final class ThreadSnapshot {
     public final String name;
     public long[][] pages = new long[0][];
 
-    /** The counters by call path; empty unless call paths are recorded and this mark needs them. */
+    /** The counters by call path; empty unless call paths are recorded and this checkpoint needs them. */
     public final CallTreeSnapshot paths = new CallTreeSnapshot();
 
     /** The merged call trees of ended threads; otherwise null. */
     private PostageTree tree;
 
     /** What ended threads counted in tests and listeners, in addition to the pages; null if there is nothing. */
-    private ThreadSnapshot inPoints;
+    private ThreadSnapshot inRows;
 
     /** Bytes allocated according to the JVM, less the agent's own; or {@link ThreadCounts#VM_BYTES_UNKNOWN}. */
     public long allocated;
@@ -54,7 +54,7 @@ public final class ThreadSnapshot {
             pages = new long[0][];
             allocated = 0;
             add(PostagePages.of(state, null), allocatedBytes);
-            addPoints(state, withRequests);
+            addRows(state, withRequests);
         }
     }
 
@@ -63,8 +63,8 @@ public final class ThreadSnapshot {
         delivers |= ended.delivers;
         if (ended.tree == null) {
             add(ended.pages, ended.allocated);
-            if (ended.inPoints != null) {
-                add(ended.inPoints.pages, 0);
+            if (ended.inRows != null) {
+                add(ended.inRows.pages, 0);
             }
         } else {
             copy(ended.tree, ended.allocated, byPath);
@@ -115,8 +115,8 @@ public final class ThreadSnapshot {
         if (ended.callTree == null) {
             add(PostagePages.of(ended, null), ended.bytesAtEnd);
             if (ended.endedInvocations != null || ended.currentInvocation != null) {
-                inPoints = inPoints == null ? new ThreadSnapshot(name) : inPoints;
-                inPoints.addPoints(ended, true);
+                inRows = inRows == null ? new ThreadSnapshot(name) : inRows;
+                inRows.addRows(ended, true);
             }
         } else {
             add(ended.callTree, ended.bytesAtEnd);
@@ -141,7 +141,7 @@ public final class ThreadSnapshot {
     }
 
     /** Adds what the thread has counted in tests and listeners, including those that it is still in. */
-    private void addPoints(PostageThread state, boolean withRequests) {
+    private void addRows(PostageThread state, boolean withRequests) {
         if (state.endedInvocations != null) {
             add(state.endedInvocations.pages, 0);
         }
@@ -166,7 +166,7 @@ public final class ThreadSnapshot {
     }
 
     /** Of a total of ended threads, what they counted outside tests and requests. */
-    public long[][] outsidePoints() {
+    public long[][] outsideRows() {
         return tree == null ? pages : CallTreeSnapshot.backgroundPages(tree);
     }
 

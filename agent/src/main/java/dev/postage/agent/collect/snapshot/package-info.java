@@ -1,4 +1,4 @@
 /**
- * Copies the counters of all threads at each mark.
+ * Copies the counters of all threads at each checkpoint.
  */
 package dev.postage.agent.collect.snapshot;

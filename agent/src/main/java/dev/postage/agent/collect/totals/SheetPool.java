@@ -52,7 +52,7 @@ public final class SheetPool {
     }
 
     /** Where the current thread keeps the counts of its outermost tests and listeners. */
-    public static PostageSheet inPoints(PostageThread state) {
+    public static PostageSheet inRows(PostageThread state) {
         if (state.endedInvocations == null) {
             state.endedInvocations = new PostageSheet(false);
         }

@@ -45,7 +45,7 @@ public enum NativeAllocation {
         if (this != CLONE) {
             return;
         }
-        int slot = plan.sites().measured(AllocationSite.COUNTED_APART);
+        int slot = plan.sites().measured(AllocationSite.COUNTED_ELSEWHERE);
         if (opcode == Opcodes.INVOKEVIRTUAL) {
             mv.visitInsn(Opcodes.ACONST_NULL); // original, null
             CounterCalls.cloning(mv, plan, "Ljava/lang/Class;", slot);
@@ -61,11 +61,11 @@ public enum NativeAllocation {
     public void after(MethodVisitor mv, MethodPlan plan, String owner) {
         if (this == ONE) {
             boolean known = owner.startsWith("[");
-            String type = known ? ArrayTypes.readable(owner) : AllocationSite.COUNTED_APART;
+            String type = known ? ArrayTypes.readable(owner) : AllocationSite.COUNTED_ELSEWHERE;
             CounterCalls.made(
                     mv, plan, known ? "object" : "instance", plan.sites().measured(type));
         } else if (this == ARRAYS) {
-            CounterCalls.made(mv, plan, "instances", plan.sites().measured(AllocationSite.COUNTED_APART));
+            CounterCalls.made(mv, plan, "instances", plan.sites().measured(AllocationSite.COUNTED_ELSEWHERE));
         }
     }
 }

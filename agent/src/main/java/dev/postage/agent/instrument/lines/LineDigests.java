@@ -48,7 +48,8 @@ public final class LineDigests extends MethodVisitor {
         // the extra bit keeps leading zeros
         String digest = Integer.toHexString(folded | (1 << DIGEST_BITS)).substring(1);
         int line = inlined.sourceLine(owners.line(method, lineNumber));
-        return new SourceSite(inlined.sourceFile(lineNumber), line, digest, LambdaOwners.isWoven(callee) ? "" : callee);
+        return new SourceSite(
+                inlined.sourceFile(lineNumber), line, digest, LambdaOwners.isAspectJBody(callee) ? "" : callee);
     }
 
     private String place(int lineNumber) {
@@ -69,11 +70,12 @@ public final class LineDigests extends MethodVisitor {
     }
 
     private void addName(String name) {
-        boolean woven = LambdaOwners.isWoven(name) || name.startsWith("ajc$tjp_") || name.contains("$AjcClosure");
+        boolean fromAspectJ =
+                LambdaOwners.isAspectJBody(name) || name.startsWith("ajc$tjp_") || name.contains("$AjcClosure");
         boolean numbering = false;
         for (int i = 0; i < name.length(); i++) {
             char next = name.charAt(i);
-            numbering = next == '$' || ((numbering || woven) && next >= '0' && next <= '9');
+            numbering = next == '$' || ((numbering || fromAspectJ) && next >= '0' && next <= '9');
             if (!numbering) {
                 add(next);
             }

@@ -40,7 +40,7 @@ public final class ClassContext {
     private boolean framesLacking;
     private boolean candidates;
     private boolean hasMain;
-    private int lapCandidates;
+    private int loopCandidates;
 
     public ClassContext(
             String className,
@@ -147,10 +147,10 @@ public final class ClassContext {
     }
 
     /**
-     * Numbers a method or loop whose laps are counted. The numbers depend on the class alone, so that it can be cached.
+     * Numbers a method or loop whose iterations are counted. The numbers depend on the class alone, so that it can be cached.
      */
-    public int nextLapCandidate() {
-        return (className.hashCode() + lapCandidates++) & Short.MAX_VALUE;
+    public int nextLoopCandidate() {
+        return (className.hashCode() + loopCandidates++) & Short.MAX_VALUE;
     }
 
     public SlotAllocator sites() {
@@ -190,8 +190,8 @@ public final class ClassContext {
     }
 
     /** The calls that track requests in a method; empty for most. */
-    Optional<RequestCalls> requestCalls(MethodPlan method, boolean isPoint) {
-        return hooks.length == 0 ? Optional.empty() : RequestCalls.of(method, isPoint, deliveries.hooks(), hooks);
+    Optional<RequestCalls> requestCalls(MethodPlan method, boolean startsRow) {
+        return hooks.length == 0 ? Optional.empty() : RequestCalls.of(method, startsRow, deliveries.hooks(), hooks);
     }
 
     /** Numbers a method that could be a handler, from 0 in each class; -1 for any other. */

@@ -20,7 +20,7 @@ public final class DeliveryPoints {
 
     private static final int[] NO_HOOKS = {};
 
-    private volatile List<DeliveryPoint> points;
+    private volatile List<DeliveryPoint> deliveryPoints;
     private volatile List<DeliveryPoint> inside;
     private volatile List<String> replacedClasses = List.of();
     private final TestMethods tests;
@@ -29,7 +29,7 @@ public final class DeliveryPoints {
     private final WatchedCode watched;
 
     /**
-     * @param points the delivery points that the user named; if empty, methods with a known listener annotation are
+     * @param deliveryPoints the delivery points that the user named; if empty, methods with a known listener annotation are
      *     used
      * @param inside count only these methods and what they call; empty to count everything
      * @param tests recognises tests
@@ -37,7 +37,7 @@ public final class DeliveryPoints {
      * @param own the code in which handlers are looked for; empty if there is none
      */
     public DeliveryPoints(
-            List<DeliveryPoint> points,
+            List<DeliveryPoint> deliveryPoints,
             List<DeliveryPoint> inside,
             TestMethods tests,
             Optional<Hooks> hooks,
@@ -46,19 +46,19 @@ public final class DeliveryPoints {
         this.watched = watched;
         this.hooks = hooks;
         this.own = own;
-        this.points = List.copyOf(points);
+        this.deliveryPoints = List.copyOf(deliveryPoints);
         this.inside = List.copyOf(inside);
         this.tests = tests;
     }
 
     /** Names other methods. Classes that are already loaded keep the old ones until they are instrumented again. */
-    public void replace(List<DeliveryPoint> otherPoints, List<DeliveryPoint> otherInside) {
-        points = List.copyOf(otherPoints);
+    public void replace(List<DeliveryPoint> otherDeliveryPoints, List<DeliveryPoint> otherInside) {
+        deliveryPoints = List.copyOf(otherDeliveryPoints);
         inside = List.copyOf(otherInside);
         List<String> names = new ArrayList<>();
-        for (List<DeliveryPoint> named : List.of(points, inside)) {
-            for (DeliveryPoint point : named) {
-                names.add(point.internalName().replace('/', '.'));
+        for (List<DeliveryPoint> named : List.of(deliveryPoints, inside)) {
+            for (DeliveryPoint deliveryPoint : named) {
+                names.add(deliveryPoint.internalName().replace('/', '.'));
             }
         }
         replacedClasses = List.copyOf(names);
@@ -72,7 +72,7 @@ public final class DeliveryPoints {
     /** The named methods that may be in this class, as text for its cache key; empty for most classes. */
     public String namedIn(ClassReader type) {
         boolean hooked = hooksIn(type.getClassName(), type.getSuperName()).length > 0;
-        return namedIn(points, type, " delivery ")
+        return namedIn(deliveryPoints, type, " delivery ")
                 .concat(namedIn(inside, type, " inside "))
                 .concat(hooked ? hookKey() : "")
                 .concat(mayHaveHandlers(type.getClassName()) ? " handlers" : "")
@@ -121,9 +121,9 @@ public final class DeliveryPoints {
 
     boolean match(ClassContext context, int access, String name, String descriptor, MethodFacts facts) {
         // in a service, a named method gets a row next to those of the listeners
-        boolean listeners = hooks.isEmpty() ? points.isEmpty() : !hooks().includesListeners();
+        boolean listeners = hooks.isEmpty() ? deliveryPoints.isEmpty() : !hooks().includesListeners();
         return (listeners && !isBridge(access) && Libraries.isListener(facts.annotations))
-                || matches(points, context, access, name, descriptor, facts);
+                || matches(deliveryPoints, context, access, name, descriptor, facts);
     }
 
     /** Whether the calls of a JMH benchmark are counted. */
@@ -133,7 +133,7 @@ public final class DeliveryPoints {
 
     /** Whether each of that benchmark's batches is a delivery. */
     public boolean deliversBatches() {
-        return has(points, Jmh.BATCH);
+        return has(deliveryPoints, Jmh.BATCH);
     }
 
     private static boolean has(List<DeliveryPoint> named, String annotation) {
@@ -167,10 +167,10 @@ public final class DeliveryPoints {
             String name,
             String descriptor,
             MethodFacts facts) {
-        for (DeliveryPoint point : named) {
-            boolean matches = point.isAnnotation()
-                    ? facts.annotations.contains("L" + point.internalName() + ";")
-                    : point.names(name, descriptor) && context.is(point.internalName());
+        for (DeliveryPoint deliveryPoint : named) {
+            boolean matches = deliveryPoint.isAnnotation()
+                    ? facts.annotations.contains("L" + deliveryPoint.internalName() + ";")
+                    : deliveryPoint.names(name, descriptor) && context.is(deliveryPoint.internalName());
             if (matches && !isBridge(access)) {
                 return true;
             }

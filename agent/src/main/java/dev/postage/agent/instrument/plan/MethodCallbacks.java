@@ -75,14 +75,15 @@ public final class MethodCallbacks {
                     + " has unusual bytecode, and the agent cannot detect where it returns. Name a method that"
                     + " calls it instead");
         }
-        this.requests = plan.objectsOnly() || plan.direct() ? Optional.empty() : context.requestCalls(plan, isPoint());
-        this.handler = plan.objectsOnly() || isPoint() || requests.isPresent() ? -1 : context.handlerNumber(plan);
+        this.requests =
+                plan.objectsOnly() || plan.direct() ? Optional.empty() : context.requestCalls(plan, startsRow());
+        this.handler = plan.objectsOnly() || startsRow() || requests.isPresent() ? -1 : context.handlerNumber(plan);
         this.innerHandler = plan.objectsOnly() || test ? -1 : context.innerHandlerNumber(plan);
     }
 
     /** Whether a callback has to run if the method throws. */
     boolean needHandler() {
-        return isPoint()
+        return startsRow()
                 || oneTime
                 || inside
                 || task
@@ -154,7 +155,7 @@ public final class MethodCallbacks {
         meter = type.rowOf(plan);
         mainCode = meter.isPresent() && type.isMainCode();
         leaf = mainCode && meter.get().isLeaf();
-        setUp |= meter.isPresent() && !isPoint() && type.isSetUp(plan, declaresTests);
+        setUp |= meter.isPresent() && !startsRow() && type.isSetUp(plan, declaresTests);
     }
 
     /** Whether the method gives its instructions to {@link #returns}, instead of adding them itself. */
@@ -264,7 +265,7 @@ public final class MethodCallbacks {
     }
 
     /** Whether the method is a delivery point or may be a test. */
-    private boolean isPoint() {
+    private boolean startsRow() {
         return delivery || test || generatedTest;
     }
 
@@ -273,7 +274,7 @@ public final class MethodCallbacks {
         return (access & Opcodes.ACC_STATIC) != 0 || plan.constructor();
     }
 
-    private boolean suspendingPoint() {
+    private boolean startsSuspendingRow() {
         return (delivery || test) && Libraries.COROUTINES.isSuspendFunction(descriptor);
     }
 
@@ -281,7 +282,7 @@ public final class MethodCallbacks {
         if (test && !context.sourceName(name).equals(name)) {
             CounterCalls.testNamed(mv, plan.sites().methodStart(), context.sourceName(name));
         }
-        if (suspendingPoint()) {
+        if (startsSuspendingRow()) {
             CoroutineCalls.callBegins(mv, access, descriptor, plan.sites().methodStart(), delivery);
         } else if (delivery) {
             CounterCalls.deliveryBegins(mv, plan.sites().methodStart());
@@ -296,7 +297,7 @@ public final class MethodCallbacks {
     }
 
     private void deliveryEnds(MethodVisitor mv, boolean thrown) {
-        if (suspendingPoint()) {
+        if (startsSuspendingRow()) {
             CoroutineCalls.callEnds(mv, thrown);
         } else if (delivery) {
             CounterCalls.deliveryEnds(mv, thrown);

@@ -31,21 +31,24 @@ public final class RequestCalls {
     }
 
     /** @param numbers those of the hooks that apply to the method's class */
-    static Optional<RequestCalls> of(MethodPlan plan, boolean isPoint, Hooks hooks, int[] numbers) {
+    static Optional<RequestCalls> of(MethodPlan plan, boolean startsRow, Hooks hooks, int[] numbers) {
         RequestCalls calls = null;
         for (int number : numbers) {
-            if (matches(hooks.get(number), plan, isPoint)) {
+            if (matches(hooks.get(number), plan, startsRow)) {
                 calls = new RequestCalls(plan, hooks.get(number), number, calls);
             }
         }
         return Optional.ofNullable(calls);
     }
 
-    private static boolean matches(Hook hook, MethodPlan plan, boolean isPoint) {
+    private static boolean matches(Hook hook, MethodPlan plan, boolean startsRow) {
         if (hook.role() == Hook.Role.MESSAGES) {
             // the messages that a test or listener goes through are part of its own work
             String message = plan.facts().messageType;
-            return message != null && !plan.constructor() && !isPoint && Libraries.mayHandle(plan.className(), message);
+            return message != null
+                    && !plan.constructor()
+                    && !startsRow
+                    && Libraries.mayHandle(plan.className(), message);
         }
         boolean needsReceiver = hook.role() != Hook.Role.CALL && hook.role() != Hook.Role.EVENT_LOOP;
         return (!needsReceiver || plan.isThis(0))

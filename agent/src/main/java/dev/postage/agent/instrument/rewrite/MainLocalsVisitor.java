@@ -23,7 +23,7 @@ public final class MainLocalsVisitor extends MethodVisitor {
     private final MethodVisitor uncounted;
     private final MethodPlan plan;
     private final boolean inMain;
-    private final boolean hasLaps;
+    private final boolean hasIterations;
     private final boolean[] references;
 
     /** The references at the head of each loop, which leaves out the variables of a single message. */
@@ -38,22 +38,22 @@ public final class MainLocalsVisitor extends MethodVisitor {
     private int uninitialised;
 
     /** @param uncounted the visitor that {@code counting} writes to */
-    private MainLocalsVisitor(MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, boolean hasLaps) {
+    private MainLocalsVisitor(MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, boolean hasIterations) {
         super(Opcodes.ASM9, counting);
         this.uncounted = uncounted;
         this.plan = plan;
         this.inMain = isMain(plan.name(), plan.descriptor());
-        this.hasLaps = hasLaps;
+        this.hasIterations = hasIterations;
         this.references = new boolean[plan.facts().maxLocals];
     }
 
     /** Returns {@code counting}, wrapped if the method can start a program or have its message loop. */
     public static MethodVisitor around(
             MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, ClassContext context) {
-        boolean hasLaps = LapVisitor.appliesTo(plan, context)
+        boolean hasIterations = IterationVisitor.appliesTo(plan, context)
                 && !plan.facts().callingLoops.isEmpty();
-        boolean wanted = hasLaps || isMain(plan.name(), plan.descriptor());
-        return wanted && plan.framed() ? new MainLocalsVisitor(counting, uncounted, plan, hasLaps) : counting;
+        boolean wanted = hasIterations || isMain(plan.name(), plan.descriptor());
+        return wanted && plan.framed() ? new MainLocalsVisitor(counting, uncounted, plan, hasIterations) : counting;
     }
 
     /** Whether a method can start a program. */
@@ -98,7 +98,7 @@ public final class MainLocalsVisitor extends MethodVisitor {
         while (slot < references.length) {
             references[slot++] = false;
         }
-        if (hasLaps && plan.facts().callingLoops.contains(offset)) {
+        if (hasIterations && plan.facts().callingLoops.contains(offset)) {
             loops.put(offset, heads.size());
             heads.add(references.clone());
         }

@@ -66,7 +66,7 @@ public final class SharedLockProbe implements Probe {
         boolean own = metric == BuiltInMetric.LOCKS_SHARED
                 || metric == BuiltInMetric.LOCKS_READ
                 || metric == BuiltInMetric.LOCKS_INSTRUCTIONS;
-        return own && !PostageDeliveries.apart && !PostageSharedLocks.sawMessages()
+        return own && !PostageDeliveries.separateRows && !PostageSharedLocks.sawMessages()
                 ? "Postage needs to know where a message begins. Name the handler with --delivery."
                 : "";
     }

@@ -10,19 +10,19 @@ class DeliveryPointTest {
 
     @Test
     void namesEveryOverloadWithoutADescriptor() {
-        DeliveryPoint point = DeliveryPoint.parse("shop.Till#handle");
-        assertThat(point.names("handle", ORDER)).isTrue();
-        assertThat(point.names("handle", ORDERS)).isTrue();
-        assertThat(point.names("handleAll", ORDER)).isFalse();
-        assertThat(point.names("hand", ORDER)).isFalse();
+        DeliveryPoint deliveryPoint = DeliveryPoint.parse("shop.Till#handle");
+        assertThat(deliveryPoint.names("handle", ORDER)).isTrue();
+        assertThat(deliveryPoint.names("handle", ORDERS)).isTrue();
+        assertThat(deliveryPoint.names("handleAll", ORDER)).isFalse();
+        assertThat(deliveryPoint.names("hand", ORDER)).isFalse();
     }
 
     @Test
     void namesOneOverloadWithItsDescriptor() {
-        DeliveryPoint point = DeliveryPoint.parse("shop.Till#handle" + ORDERS);
-        assertThat(point.names("handle", ORDERS)).isTrue();
-        assertThat(point.names("handle", ORDER)).isFalse();
-        assertThat(point.text()).isEqualTo("shop/Till#handle" + ORDERS);
+        DeliveryPoint deliveryPoint = DeliveryPoint.parse("shop.Till#handle" + ORDERS);
+        assertThat(deliveryPoint.names("handle", ORDERS)).isTrue();
+        assertThat(deliveryPoint.names("handle", ORDER)).isFalse();
+        assertThat(deliveryPoint.text()).isEqualTo("shop/Till#handle" + ORDERS);
     }
 
     @Test

@@ -71,13 +71,13 @@ public final class Escapes {
             return value;
         }
         StringBuilder text = new StringBuilder(value.length());
-        value.codePoints().forEach(point -> {
-            if (point == '\\') {
+        value.codePoints().forEach(codePoint -> {
+            if (codePoint == '\\') {
                 text.append("\\\\");
-            } else if (isInvisible(point)) {
-                text.append(String.format(Locale.ROOT, "\\u%04x", point));
+            } else if (isInvisible(codePoint)) {
+                text.append(String.format(Locale.ROOT, "\\u%04x", codePoint));
             } else {
-                text.appendCodePoint(point);
+                text.appendCodePoint(codePoint);
             }
         });
         return text.toString();
@@ -93,10 +93,10 @@ public final class Escapes {
         return true;
     }
 
-    private static boolean isInvisible(int point) {
-        return Character.isISOControl(point)
-                || (point != ' ' && Character.isWhitespace(point))
-                || Character.getType(point) == Character.SURROGATE
-                || point == 0xFEFF;
+    private static boolean isInvisible(int codePoint) {
+        return Character.isISOControl(codePoint)
+                || (codePoint != ' ' && Character.isWhitespace(codePoint))
+                || Character.getType(codePoint) == Character.SURROGATE
+                || codePoint == 0xFEFF;
     }
 }

@@ -27,8 +27,8 @@ final class ClassDigester extends ClassVisitor {
 
     private ClassDigester(byte[] classFile) {
         super(Opcodes.ASM9);
-        boolean woven = LambdaOwners.isWoven(new String(classFile, StandardCharsets.ISO_8859_1));
-        owners = woven ? Optional.of(new LambdaOwners(classFile)) : Optional.empty();
+        boolean fromAspectJ = LambdaOwners.isAspectJBody(new String(classFile, StandardCharsets.ISO_8859_1));
+        owners = fromAspectJ ? Optional.of(new LambdaOwners(classFile)) : Optional.empty();
     }
 
     /**

@@ -49,7 +49,7 @@ public final class ControlFlow {
     }
 
     /** Whether a loop can take another turn after an instruction in it has succeeded, which a retry does not. */
-    public boolean goesOnAfter(int instruction, NavigableSet<Integer> loop) {
+    public boolean loopContinuesAfter(int instruction, NavigableSet<Integer> loop) {
         return loop.contains(instruction)
                 && reached(instruction, normal, loop::contains).contains(loop.first());
     }

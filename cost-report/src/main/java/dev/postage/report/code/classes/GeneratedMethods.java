@@ -41,11 +41,11 @@ public final class GeneratedMethods {
     }
 
     /**
-     * The body of a lambda or of a woven method is synthetic too, but somebody wrote it. So is a Kotlin inline function
+     * The body of a lambda or of a method with AspectJ advice is synthetic too, but somebody wrote it. So is a Kotlin inline function
      * with a reified type, which has a variable that is named after it.
      */
     private static boolean isSynthetic(ClassNode type, MethodNode method, boolean reified) {
-        String written = SourceNames.unwoven(method.name);
+        String written = SourceNames.withoutAspectJSuffix(method.name);
         return ((type.access | method.access) & (Opcodes.ACC_SYNTHETIC | Opcodes.ACC_BRIDGE)) != 0
                 && (written.equals(method.name) || type.methods.stream().noneMatch(each -> each.name.equals(written)))
                 && Stream.of("lambda$", "$lambda", "$anonfun$", "$suspendImpl").noneMatch(method.name::contains)

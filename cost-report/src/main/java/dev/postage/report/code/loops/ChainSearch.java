@@ -38,13 +38,13 @@ final class ChainSearch {
     }
 
     /** One chain from each site to each thing that it may read or write, the recorded ones first. */
-    List<CallChain> search(Collection<ReadPath> paths, Sightings sightings) {
+    List<CallChain> search(Collection<ReadPath> paths, RecordedPathResolver recordedPaths) {
         paths.stream()
                 // a query says most about the call that runs it, which may flush earlier writes too
                 .sorted(Comparator.comparing(ReadPath::kind)
                         .thenComparing(path -> SqlKind.of(path.statement()))
                         .thenComparing(ReadPath::line))
-                .forEach(path -> addSeen(path, sightings.sitesOf(path)));
+                .forEach(path -> addSeen(path, recordedPaths.sitesOf(path)));
         for (String type : code.index().names()) {
             code.methodsOf(type).forEach(this::scan);
         }

@@ -25,7 +25,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
  */
 public final class ItemCalls {
     private final MainLoops loops;
-    private final Sightings sightings;
+    private final RecordedPathResolver recordedPaths;
     private final Set<String> readingCallees = new HashSet<>();
     private final Set<String> loopingCallees = new HashSet<>();
     private final List<ItemCall> all;
@@ -37,7 +37,7 @@ public final class ItemCalls {
 
     private ItemCalls(MainCode code, DataMappings mappings, Collection<ReadPath> paths, Optional<ItemCalls> tested) {
         this.loops = new MainLoops(code);
-        this.sightings = new Sightings(loops);
+        this.recordedPaths = new RecordedPathResolver(loops);
         tested.ifPresent(other -> {
             readingCallees.addAll(other.readingCallees);
             loopingCallees.addAll(other.loopingCallees);
@@ -92,13 +92,13 @@ public final class ItemCalls {
 
     /** The lines of the main code on a recorded path, the outermost first. */
     public List<LineCost> linesOf(ReadPath path) {
-        return placesOf(sightings.sitesOf(path));
+        return placesOf(recordedPaths.sitesOf(path));
     }
 
     private List<ItemCall> search(DataMappings mappings, Collection<ReadPath> paths) {
         ChainSearch search = new ChainSearch(loops.code(), new Reads(loops, mappings, readingCallees, paths));
-        List<CallChain> chains = search.search(paths, sightings);
-        sightings.looping.forEach(call -> loopingCallees.add(nameOf(call)));
+        List<CallChain> chains = search.search(paths, recordedPaths);
+        recordedPaths.looping.forEach(call -> loopingCallees.add(nameOf(call)));
         Set<AbstractInsnNode> reading = chains.stream()
                 .filter(chain -> chain.access().kind() != ItemCall.Kind.WRITE)
                 .map(chain -> chain.head().at())
@@ -106,7 +106,7 @@ public final class ItemCalls {
         // a stream is run by the same few methods wherever it is, so only the function tells what they repeat
         ItemLoops items = new ItemLoops(
                 loops,
-                call -> sightings.looping.contains(call)
+                call -> recordedPaths.looping.contains(call)
                         || (loopingCallees.contains(nameOf(call))
                                 && !nameOf(call).startsWith("java/")),
                 reading);

@@ -108,7 +108,7 @@ public final class Loops {
         List<Loop> around = new ArrayList<>();
         boolean movesCursor = calls(call, CURSOR, "hasNext|hasMoreElements|next|nextElement");
         for (NavigableSet<Integer> body : bodies) {
-            if (!movesCursor && flow.paths().goesOnAfter(flow.indexOf(call), body)) {
+            if (!movesCursor && flow.paths().loopContinuesAfter(flow.indexOf(call), body)) {
                 items(body)
                         .filter(item -> isData(item, typeOf(item)) && isFor(call, item, body))
                         .findFirst()

@@ -21,9 +21,9 @@ final class SlowTests {
     private static final Pattern PROCESS_ID = Pattern.compile("\\d{1,18}");
 
     private final File folder;
-    private Map<File, Sighting> latest = Map.of();
+    private Map<File, Observation> latest = Map.of();
 
-    private record Sighting(String test, int looks) {}
+    private record Observation(String test, int looks) {}
 
     SlowTests(Path folder) {
         this.folder = folder.toFile();
@@ -31,22 +31,22 @@ final class SlowTests {
 
     /** Looks once more, and returns the slow test that has run longest. */
     Optional<String> look() throws IOException {
-        Map<File, Sighting> found = new HashMap<>();
+        Map<File, Observation> found = new HashMap<>();
         File[] files = folder.listFiles();
         for (File file : files == null ? new File[0] : files) {
             // a shorter name may have overwritten half of a character
             String text = new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8);
             String test = text.lines().findFirst().orElse("");
-            Sighting before = latest.getOrDefault(file, new Sighting(test, 0));
+            Observation before = latest.getOrDefault(file, new Observation(test, 0));
             if (!test.isEmpty() && isRunning(file)) {
-                found.put(file, new Sighting(test, before.test.equals(test) ? before.looks + 1 : 1));
+                found.put(file, new Observation(test, before.test.equals(test) ? before.looks + 1 : 1));
             }
         }
         latest = found;
         return found.values().stream()
-                .filter(sighting -> sighting.looks >= LOOKS)
-                .max(Comparator.comparingInt(Sighting::looks))
-                .map(sighting -> ShortNames.withoutPackage(sighting.test));
+                .filter(observation -> observation.looks >= LOOKS)
+                .max(Comparator.comparingInt(Observation::looks))
+                .map(observation -> ShortNames.withoutPackage(observation.test));
     }
 
     /** A JVM that has crashed leaves its last test in the file, whose name begins with the process ID. */

@@ -1,7 +1,7 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.code.changes.Edits;
-import dev.postage.report.code.marks.HotPath;
+import dev.postage.report.code.directives.HotPath;
 import dev.postage.report.runs.MethodKey;
 import java.util.Collections;
 import java.util.List;

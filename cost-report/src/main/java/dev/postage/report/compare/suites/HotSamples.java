@@ -1,6 +1,6 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.code.marks.HotPath;
+import dev.postage.report.code.directives.HotPath;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;

@@ -2,7 +2,7 @@ package dev.postage.report.compare.suites;
 
 import dev.postage.report.code.changes.CodeChange;
 import dev.postage.report.code.changes.EditedMethod;
-import dev.postage.report.code.marks.HotPath;
+import dev.postage.report.code.directives.HotPath;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.result.HotCosts;

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Blames growth on the lines where two call trees {@linkplain Partings part}. A line's growth is added up over all of its
+ * Blames growth on the lines where two call trees {@linkplain DivergenceFinder diverge}. A line's growth is added up over all of its
  * paths, less the work that it replaces. A baseline has no call tree, and needs {@link LineGrowth} instead.
  */
 public final class CallGrowth {
@@ -31,7 +31,7 @@ public final class CallGrowth {
     private final Set<Step> earlierSteps = new HashSet<>();
 
     private final Surplus added;
-    private final Partings partings;
+    private final DivergenceFinder divergences;
     private final SortedMap<Integer, Counts> growth;
 
     /** @param action see {@link Actions#kindOf} */
@@ -43,9 +43,9 @@ public final class CallGrowth {
         Surplus removed = new Surplus(before);
         added = new Surplus(now);
         SiteMatcher.cancel(removed, added);
-        partings = new Partings(added);
-        growth = partings.costs();
-        Map<String, Counts> saved = byMethod(before, new Partings(removed).costs());
+        divergences = new DivergenceFinder(added);
+        growth = divergences.costs();
+        Map<String, Counts> saved = byMethod(before, new DivergenceFinder(removed).costs());
         Map<String, Counts> spent = byMethod(now, growth);
         growth.replaceAll((site, cost) -> SiteMatcher.reduced(
                 cost,
@@ -90,23 +90,23 @@ public final class CallGrowth {
 
     private String description(int site, List<Integer> below) {
         String action = site(site).action;
-        boolean reachesNewCode = partings.earlierRuns(site) <= 0;
+        boolean reachesNewCode = divergences.earlierRuns(site) <= 0;
         if (!below.isEmpty() && site(below.get(0)).direct) {
             int callee = below.get(0);
             // the implementation says more than the interface
             action = action.endsWith("." + site(callee).code.place().method()) ? name(callee) : action;
-            reachesNewCode |= partings.isAlike(site) && !partings.isInSharedMethod(callee);
+            reachesNewCode |= divergences.isAlike(site) && !divergences.isInSharedMethod(callee);
         }
         if (reachesNewCode && !earlierSteps.contains(new Step(site(site).code.method(), Actions.kindOf(action)))) {
             return action.equals(Actions.NONE) ? "" : "now " + Actions.describe(action);
         }
-        return site(site).countsCalls() && !partings.isAlike(site)
+        return site(site).countsCalls() && !divergences.isAlike(site)
                 ? Actions.describe(action) + " more often"
                 : Actions.describeCostlier(action);
     }
 
     private List<Integer> heaviestPath(int start, ToLongFunction<Counts> metric) {
-        long[] weights = partings.withCallees(site -> metric.applyAsLong(added.costs[site]));
+        long[] weights = divergences.withCallees(site -> metric.applyAsLong(added.costs[site]));
         Map<Integer, Integer> heaviest = new HashMap<>();
         for (int site = start + 1; site < weights.length; site++) {
             if (weights[site] > weights[start] / PATH_DIVISOR) {

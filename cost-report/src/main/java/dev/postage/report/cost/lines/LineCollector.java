@@ -137,7 +137,7 @@ public final class LineCollector {
 
     /** The name of a method in the source code; for a lambda, that of the method that contains it. */
     public static String sourceName(String method) {
-        String name = LAMBDA.matcher(SourceNames.unwoven(method)).replaceFirst("$1$2");
+        String name = LAMBDA.matcher(SourceNames.withoutAspectJSuffix(method)).replaceFirst("$1$2");
         return switch (name) {
             case "new" -> "<init>";
             case "static" -> "<clinit>";

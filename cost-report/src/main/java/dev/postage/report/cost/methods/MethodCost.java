@@ -175,7 +175,9 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
 
     /** What the calls of a method are known by, as in {@link #spentIn}: its name, and for a constructor also its class. */
     public static String calledAs(MethodKey callee) {
-        return callee.name().equals("<init>") ? callee.qualifiedName() : "#" + SourceNames.unwoven(callee.name());
+        return callee.name().equals("<init>")
+                ? callee.qualifiedName()
+                : "#" + SourceNames.withoutAspectJSuffix(callee.name());
     }
 
     /** The same for each method that it calls. */

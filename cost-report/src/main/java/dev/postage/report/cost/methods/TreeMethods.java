@@ -90,7 +90,7 @@ public final class TreeMethods {
     private MethodKey owner(MethodKey frame, boolean isSite) {
         String descriptor = isSite ? SourceSite.removeFrom(frame.descriptor()) : frame.descriptor();
         Optional<LambdaOwners> owners = Optional.empty();
-        if (frame.name().contains("$") || LambdaOwners.isWoven(frame.name())) {
+        if (frame.name().contains("$") || LambdaOwners.isAspectJBody(frame.name())) {
             owners = lambdas.computeIfAbsent(
                     frame.className(), type -> classFiles.apply(type).map(LambdaOwners::new));
         }

@@ -127,12 +127,13 @@ public final class TestedLines {
         for (InclusiveCost raw : costs) {
             Entry entry = metered.entryOf(raw);
             boolean once = oneTime.includes(row, entry);
-            long apart = raw.events().getOrDefault(InclusiveCost.IN_FIRST_USES, 0L) + (once ? raw.instructions() : 0);
-            if (mainClasses.contains(raw.method().className()) && entry.site.isPresent() && apart > 0) {
+            long inFirstUses =
+                    raw.events().getOrDefault(InclusiveCost.IN_FIRST_USES, 0L) + (once ? raw.instructions() : 0);
+            if (mainClasses.contains(raw.method().className()) && entry.site.isPresent() && inFirstUses > 0) {
                 long calls = once ? raw.entries() : raw.events().getOrDefault(InclusiveCost.FIRST_USES, 0L);
                 Place place = placeOf(entry, raw.method());
                 String action = Actions.describeCall(entry.site.get());
-                leaveOut(place, printing(place, entry).orElse(action), calls, apart);
+                leaveOut(place, printing(place, entry).orElse(action), calls, inFirstUses);
             }
             if (mainClasses.contains(raw.method().className()) && !once) {
                 entry.cost = entry.cost.plus(MethodCost.countsOf(raw));

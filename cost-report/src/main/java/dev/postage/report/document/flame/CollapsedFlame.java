@@ -37,15 +37,15 @@ final class CollapsedFlame {
         return FrameFormatter.name(method)
                 .replace(", ", ",")
                 .codePoints()
-                .map(point -> endsAName(point) ? '_' : point)
+                .map(codePoint -> endsAName(codePoint) ? '_' : codePoint)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
     }
 
-    private static boolean endsAName(int point) {
-        return point == ';'
-                || Character.isSpaceChar(point)
-                || Character.isISOControl(point)
-                || Character.getType(point) == Character.SURROGATE;
+    private static boolean endsAName(int codePoint) {
+        return codePoint == ';'
+                || Character.isSpaceChar(codePoint)
+                || Character.isISOControl(codePoint)
+                || Character.getType(codePoint) == Character.SURROGATE;
     }
 }

@@ -40,11 +40,11 @@ final class MarkdownEscaper {
 
     private static String entities(String text) {
         StringBuilder escaped = new StringBuilder();
-        text.codePoints().forEach(point -> {
-            if (point > 127 || Character.isLetterOrDigit(point) || " .,:;()'/+-%=".indexOf(point) >= 0) {
-                escaped.appendCodePoint(point);
+        text.codePoints().forEach(codePoint -> {
+            if (codePoint > 127 || Character.isLetterOrDigit(codePoint) || " .,:;()'/+-%=".indexOf(codePoint) >= 0) {
+                escaped.appendCodePoint(codePoint);
             } else {
-                escaped.append("&#").append(point).append(';');
+                escaped.append("&#").append(codePoint).append(';');
             }
         });
         return escaped.toString();

@@ -42,10 +42,13 @@ public final class CauseFormatter {
         String brackets = place.map(known -> "(" + known + ")").orElse("");
         if (SourceNames.isAnonymous(className) && place.isPresent()) {
             return method.isPresent()
-                    ? SourceNames.unwoven(method.get()) + brackets
+                    ? SourceNames.withoutAspectJSuffix(method.get()) + brackets
                     : "an anonymous class in " + place.get();
         }
-        return className + method.map(name -> "." + SourceNames.unwoven(name)).orElse("") + brackets;
+        return className
+                + method.map(name -> "." + SourceNames.withoutAspectJSuffix(name))
+                        .orElse("")
+                + brackets;
     }
 
     /** The same as code, without the package. */

@@ -134,8 +134,8 @@ public final class Numbers {
     private static String grouped(String number) {
         StringBuilder text = new StringBuilder(number);
         int firstDigit = number.startsWith("-") ? 1 : 0;
-        int point = number.indexOf('.');
-        for (int at = (point < 0 ? number.length() : point) - 3; at > firstDigit; at -= 3) {
+        int codePoint = number.indexOf('.');
+        for (int at = (codePoint < 0 ? number.length() : codePoint) - 3; at > firstDigit; at -= 3) {
             text.insert(at, ',');
         }
         return text.toString();

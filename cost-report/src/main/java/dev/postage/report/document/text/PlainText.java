@@ -12,28 +12,28 @@ public final class PlainText {
     /** Replaces each control or formatting character with a question mark. */
     public static String printable(String text) {
         return text.codePoints()
-                .map(point -> isControl(point) || WCWidth.wcwidth(point) < 0 ? '?' : point)
+                .map(codePoint -> isControl(codePoint) || WCWidth.wcwidth(codePoint) < 0 ? '?' : codePoint)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
     }
 
     /** Whether the code point is not a character by itself, or may break the line or change the text direction. */
-    static boolean isControl(int point) {
-        return switch (Character.getType(point)) {
+    static boolean isControl(int codePoint) {
+        return switch (Character.getType(codePoint)) {
             case Character.CONTROL,
                     Character.FORMAT,
                     Character.SURROGATE,
                     Character.LINE_SEPARATOR,
                     Character.PARAGRAPH_SEPARATOR -> true;
             // U+FFFE and U+FFFF, which XML forbids, and their like in the other planes
-            default -> (point & 0xfffe) == 0xfffe;
+            default -> (codePoint & 0xfffe) == 0xfffe;
         };
     }
 
     /** The width in columns: wide characters take two, combining characters none. */
     public static int width(String text) {
         return text.codePoints()
-                .map(point -> Math.max(0, WCWidth.wcwidth(point)))
+                .map(codePoint -> Math.max(0, WCWidth.wcwidth(codePoint)))
                 .sum();
     }
 
@@ -121,12 +121,12 @@ public final class PlainText {
     private static String prefix(String text, int width) {
         StringBuilder fitting = new StringBuilder();
         int left = width;
-        for (int point : text.codePoints().toArray()) {
-            left -= Math.max(0, WCWidth.wcwidth(point));
+        for (int codePoint : text.codePoints().toArray()) {
+            left -= Math.max(0, WCWidth.wcwidth(codePoint));
             if (left < 0) {
                 break;
             }
-            fitting.appendCodePoint(point);
+            fitting.appendCodePoint(codePoint);
         }
         return fitting.toString();
     }

@@ -9,14 +9,14 @@ public final class XmlEscaper {
     /** Escapes markup characters, and replaces control and invalid characters with U+FFFD. */
     public static String escaped(String text) {
         StringBuilder escaped = new StringBuilder(text.length());
-        text.codePoints().forEach(point -> {
-            switch (point) {
+        text.codePoints().forEach(codePoint -> {
+            switch (codePoint) {
                 case '&' -> escaped.append("&amp;");
                 case '<' -> escaped.append("&lt;");
                 case '>' -> escaped.append("&gt;");
                 case '"' -> escaped.append("&quot;");
                 case '\'' -> escaped.append("&#39;");
-                default -> escaped.appendCodePoint(PlainText.isControl(point) ? REPLACEMENT : point);
+                default -> escaped.appendCodePoint(PlainText.isControl(codePoint) ? REPLACEMENT : codePoint);
             }
         });
         return escaped.toString();

@@ -25,12 +25,12 @@ record AgentArguments(AgentOptions agent, ScenarioPlan plan, AgentFiles files, P
     String flag(long deliveries, boolean realDate, List<String> further) {
         List<String> options = new ArrayList<>();
         options.add("out=" + files.counts());
-        plan.rules().deliveryPoints().forEach(point -> options.add("delivery=" + point));
+        plan.rules().deliveryPoints().forEach(deliveryPoint -> options.add("delivery=" + deliveryPoint));
         if (plan.hasDeliveryPoint() || !plan.rules().inside().isEmpty()) {
             options.add("expect=" + deliveries);
         }
-        if (!agent.byPath() && plan.mayHaveLaps()) {
-            options.add("laps=" + deliveries);
+        if (!agent.byPath() && plan.mayGuessLoop()) {
+            options.add("iterations=" + deliveries);
         }
         plan.rules().inside().forEach(method -> options.add("inside=" + method));
         plan.rules().excluded().forEach(pattern -> options.add("exclude=" + pattern));

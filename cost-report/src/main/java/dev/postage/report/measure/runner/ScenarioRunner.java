@@ -200,7 +200,7 @@ public final class ScenarioRunner {
      *
      * @param classes packages and classes; {@code -} stands for the unnamed package
      * @param warmUp how many deliveries end before call paths are told apart; 0 to do so from the start. Without a
-     *     delivery point it must be 0 or half of them, and the paths are then those of the later laps
+     *     delivery point it must be 0 or half of them, and the paths are then those of the later iterations
      * @throws LaunchException as {@link #run(ScenarioPlan, long, Start, boolean)}
      */
     public Run runByLine(ScenarioPlan plan, long deliveries, List<String> classes, long warmUp)
@@ -208,7 +208,7 @@ public final class ScenarioRunner {
         List<String> options = new ArrayList<>();
         classes.forEach(name -> options.add("lines=" + name));
         if (warmUp > 0) {
-            options.add(plan.hasDeliveryPoint() ? "warmup=" + warmUp : "laps=" + deliveries);
+            options.add(plan.hasDeliveryPoint() ? "warmup=" + warmUp : "iterations=" + deliveries);
         }
         return runWithClasses(plan, deliveries, Start.FRESH, options);
     }

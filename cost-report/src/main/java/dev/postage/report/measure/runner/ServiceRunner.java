@@ -124,7 +124,7 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
             throws LaunchException, InterruptedException {
         List<String> options = new ArrayList<>(List.of("requests=threads", "snapshots=" + SNAPSHOT_SECONDS));
         options.addAll(shared.jvm().agent().byPath() ? BY_PATH : List.of("retained=on"));
-        plan.rules().deliveryPoints().forEach(point -> options.add("delivery=" + point));
+        plan.rules().deliveryPoints().forEach(deliveryPoint -> options.add("delivery=" + deliveryPoint));
 
         ownCode(plan).forEach(name -> options.add("own=" + name));
         options.addAll(further);

@@ -42,7 +42,7 @@ final class SharedJvmPlan {
     /** The line that has the JVM run a test: the agent's options and the arguments of the test's program, URL-encoded. */
     static String request(ScenarioPlan test, long deliveries, Path counts) {
         List<String> options = new ArrayList<>(List.of("out=" + counts, "expect=" + deliveries));
-        test.rules().deliveryPoints().forEach(point -> options.add("delivery=" + point));
+        test.rules().deliveryPoints().forEach(deliveryPoint -> options.add("delivery=" + deliveryPoint));
         test.rules().inside().forEach(method -> options.add("inside=" + method));
         String agent = options.stream().map(option -> option.replace(",", ",,")).collect(Collectors.joining(","));
         List<String> words = test.program().words();

@@ -70,7 +70,7 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
 
     /** What a line calls a method, a class or a jar. A lambda goes by its method, and a class has no {@code $} for a shell to expand. */
     public static String nameOf(String className, Optional<String> method) {
-        Optional<String> written = method.map(SourceNames::unwoven)
+        Optional<String> written = method.map(SourceNames::withoutAspectJSuffix)
                 .map(name -> name.replaceAll("^lambda\\$(.+)\\$\\w+$|\\$lambda[$-].*", "$1"));
         return (className + written.map(name -> "#" + name).orElse("")).replace('$', '.');
     }

@@ -2,7 +2,7 @@ package dev.postage.report.verdict.hot;
 
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.code.changes.EditedMethod;
-import dev.postage.report.code.marks.HotPath;
+import dev.postage.report.code.directives.HotPath;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;

@@ -126,12 +126,12 @@ public final class PrometheusText {
     }
 
     /** Other control characters are spelt out, so that they cannot reach a terminal and different names stay different. */
-    private static String escaped(int point) {
-        String character = Character.toString(point);
-        return switch (point) {
+    private static String escaped(int codePoint) {
+        String character = Character.toString(codePoint);
+        return switch (codePoint) {
             case '\\', '"' -> "\\" + character;
             case '\n' -> "\\n";
-            default -> PlainText.printable(character).equals(character) ? character : "<U+%04X>".formatted(point);
+            default -> PlainText.printable(character).equals(character) ? character : "<U+%04X>".formatted(codePoint);
         };
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.code.changes.BuiltCode;
 import dev.postage.report.code.changes.Edits;
 import dev.postage.report.code.classes.CompiledClass;
-import dev.postage.report.code.marks.HotPath;
+import dev.postage.report.code.directives.HotPath;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.sample.Sources;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.postage.report.compare.suites;
 
+import dev.postage.report.code.directives.HotPath;
 import dev.postage.report.code.loops.DataMappings;
-import dev.postage.report.code.marks.HotPath;
 import dev.postage.report.compare.Shards;
 import dev.postage.report.compare.builds.Adjustments;
 import dev.postage.report.compare.builds.BuildLog;

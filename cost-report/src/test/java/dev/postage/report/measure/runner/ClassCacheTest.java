@@ -37,14 +37,14 @@ class ClassCacheTest {
     private Path folder;
 
     private Path agent;
-    private Path woven;
+    private Path classCache;
     private Path target;
     private ClassCache cache;
 
     @BeforeEach
     void prepare() throws IOException {
         agent = Files.writeString(folder.resolve("agent.jar"), "agent 1");
-        woven = Files.write(folder.resolve("woven"), whole("classes"));
+        classCache = Files.write(folder.resolve("woven"), whole("classes"));
         target = folder.resolve("target");
         cache = new ClassCache(Optional.of(folder.resolve("a").resolve("cache")));
     }
@@ -57,7 +57,7 @@ class ClassCacheTest {
 
     @Test
     void returnsAStoredFile() throws IOException {
-        cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
+        cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), classCache);
         assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target)).isTrue();
         assertThat(target).hasBinaryContent(whole("classes"));
         assertThat(kept()).isEqualTo(1);
@@ -75,13 +75,13 @@ class ClassCacheTest {
 
     @Test
     void replacesADamagedFile() throws IOException {
-        cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
+        cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), classCache);
         Path kept = folder.resolve("a/cache").toFile().listFiles()[0].toPath();
         for (byte[] damaged : new byte[][] {"klasses".getBytes(StandardCharsets.US_ASCII), {}, {1}}) {
             Files.write(kept, damaged);
             assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target))
                     .isFalse();
-            cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
+            cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), classCache);
             assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target))
                     .isTrue();
         }
@@ -89,7 +89,7 @@ class ClassCacheTest {
 
     @Test
     void missesForADifferentAgent() throws IOException {
-        cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
+        cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), classCache);
         Files.writeString(agent, "agent 2");
         assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target)).isFalse();
     }
@@ -101,7 +101,7 @@ class ClassCacheTest {
         Files.writeString(modules, "modules");
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17\"");
         ChildJvm jvm = jvm(home);
-        cache.store(ClassCache.Key.ofJdk(jvm, Clock.REAL), woven);
+        cache.store(ClassCache.Key.ofJdk(jvm, Clock.REAL), classCache);
         assertThat(cache.copy(ClassCache.Key.ofJdk(jvm, Clock.REAL), target)).isTrue();
         Files.setLastModifiedTime(modules, FileTime.fromMillis(1_000));
         Path moved = Files.move(home, folder.resolve("moved"));
@@ -117,7 +117,7 @@ class ClassCacheTest {
     void keepsTheLatestTwelve() throws IOException {
         for (int i = 0; i < 15; i++) {
             Files.writeString(agent, "agent " + i);
-            cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
+            cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), classCache);
         }
         assertThat(kept()).isEqualTo(12);
         assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target)).isTrue();
@@ -132,7 +132,7 @@ class ClassCacheTest {
 
         for (int i = 0; i < 15; i++) {
             for (String suffix : List.of(".woven", ".startup", ".patch", ".program")) {
-                cache.store(new ClassCache.Key(jvm(), "variant " + i, suffix), woven);
+                cache.store(new ClassCache.Key(jvm(), "variant " + i, suffix), classCache);
             }
             results.add("key", "text " + i);
             Files.writeString(
@@ -179,7 +179,7 @@ class ClassCacheTest {
     @Test
     void toleratesAnUnwritableFolder() throws IOException {
         ClassCache nowhere = new ClassCache(Optional.of(agent.resolve("cache")));
-        nowhere.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
+        nowhere.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), classCache);
         assertThat(nowhere.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target))
                 .isFalse();
     }

@@ -10,7 +10,7 @@ import dev.postage.report.code.changes.CodeChange;
 import dev.postage.report.code.changes.Edits;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.code.classes.MethodCode;
-import dev.postage.report.code.marks.HotPath;
+import dev.postage.report.code.directives.HotPath;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.InlinedChanges;

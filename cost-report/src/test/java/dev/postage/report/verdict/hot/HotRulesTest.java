@@ -2,7 +2,7 @@ package dev.postage.report.verdict.hot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.code.marks.HotPath;
+import dev.postage.report.code.directives.HotPath;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.methods.MethodCost;

@@ -68,7 +68,7 @@ final class StaticInitialiserTest {
                         raw.snapshots(),
                         raw.paths(),
                         raw.deliverers(),
-                        raw.points(),
+                        raw.tests(),
                         raw.metrics(),
                         raw.live(),
                         raw.mixes(),

@@ -2,13 +2,13 @@ package dev.postage.agent.counts;
 
 /**
  * A point in the run at which a snapshot of all threads' counters is taken. In a run without deliveries, a {@link
- * Kind#FIRST_BEGIN} and a {@link Kind#LAST_END} enclose some laps of what may be the message loop, and have their
+ * Kind#FIRST_BEGIN} and a {@link Kind#LAST_END} enclose some iterations of what may be the message loop, and have their
  * numbers.
  *
  * @param kind which moment
  * @param delivery the delivery it belongs to, counted from 1; 0 for {@link Kind#EXIT}
  */
-public record Mark(Kind kind, long delivery) {
+public record Checkpoint(Kind kind, long delivery) {
 
     /** Moments at which counters are read. The ordinal is not stored; {@link #code()} is. */
     public enum Kind {

@@ -1,4 +1,4 @@
-package dev.postage.report.code.marks;
+package dev.postage.report.code.directives;
 
 import dev.postage.report.code.changes.Edits;
 import dev.postage.report.code.classes.MainCode;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which names {@code --hot} accepts and which marks get a warning, if only the class {@code Decoder} was built. */
-final class HotMarksTest {
+final class HotMethodSelectionTest {
     private static final String DECODER = "class Decoder { void decode() {} }";
     private static final Cleanup CLEANUP = new Cleanup();
 
@@ -52,38 +52,38 @@ final class HotMarksTest {
 
     @Test
     void aMisspeltMethodIsRefusedEvenIfAModuleWasSkipped() {
-        assertThatThrownBy(() -> marks("Decoder#decod", "billing"))
+        assertThatThrownBy(() -> hotMethods("Decoder#decod", "billing"))
                 .isInstanceOf(LimitException.class)
                 .hasMessageContaining("Did you mean 'Decoder#decode'?");
     }
 
     @Test
     void aClassThatWasNotBuiltIsOnlyAcceptedIfAModuleWasSkipped() {
-        assertThatCode(() -> marks("InvoiceKt#total", "billing")).doesNotThrowAnyException();
-        assertThatThrownBy(() -> marks("InvoiceKt#total")).isInstanceOf(LimitException.class);
+        assertThatCode(() -> hotMethods("InvoiceKt#total", "billing")).doesNotThrowAnyException();
+        assertThatThrownBy(() -> hotMethods("InvoiceKt#total")).isInstanceOf(LimitException.class);
     }
 
     @Test
     void aClassWithoutASourceFileIsRefused() {
-        assertThatThrownBy(() -> marks("Receipt#total", "billing"))
+        assertThatThrownBy(() -> hotMethods("Receipt#total", "billing"))
                 .isInstanceOf(LimitException.class)
                 .hasMessageContaining("--hot 'Receipt#total' matches no method");
     }
 
     @Test
     void hotMarksGetAWarningIfNoTestsAreCompared() throws Exception {
-        assertThat(HotMarks.noteWithoutTests(repository, new Commit("now", repository.commit("HEAD"))))
+        assertThat(HotMethodSelection.noteWithoutTests(repository, new Commit("now", repository.commit("HEAD"))))
                 .get()
                 .asString()
                 .contains("The mark at Invoice.kt:1 has no effect", "Add --tests", "The mark at Till.java:2 has")
                 .doesNotContain("Invoice.kt:2", "README");
     }
 
-    private static HotMarks marks(String name, String... skippedModules) throws Exception {
+    private static HotMethodSelection hotMethods(String name, String... skippedModules) throws Exception {
         // only the classes and the skipped modules matter here
         BuildResult build = new BuildResult(
                 List.of(), List.of(skippedModules), new TestReports(List.of(), Map.of()), Map.of(), null, null);
         CountedSuites suites = new CountedSuites(Map.of(), null, Map.of("", built), Map.of(), build);
-        return new HotMarks(repository, new Commit("now", repository.commit("HEAD")), suites, List.of(name));
+        return new HotMethodSelection(repository, new Commit("now", repository.commit("HEAD")), suites, List.of(name));
     }
 }

@@ -5,13 +5,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Divides the heap into stretches, by allocating a mark between them. Without thread-local buffers, the serial
+ * Divides the heap into stretches, by allocating a marker between them. Without thread-local buffers, the serial
  * collector places each object right after the one before, and a full collection closes the gaps without changing that
- * order. The distance between two marks is therefore what was allocated between them and is still alive.
+ * order. The distance between two markers is therefore what was allocated between them and is still alive.
  *
  * <p>The program and the agent take turns. Not thread-safe.
  */
-final class HeapMarks {
+final class HeapMarkers {
     private static final String NOT_COMPACTED = "The JVM does not compact its heap on request. Remove the program's"
             + " options for the garbage collector, such as -XX:+UseG1GC or -XX:+DisableExplicitGC.";
     private static final String TOO_SMALL =
@@ -19,26 +19,26 @@ final class HeapMarks {
 
     private final Addresses addresses = new Addresses();
     private final Housekeeping housekeeping = new Housekeeping();
-    private final long markBytes;
+    private final long markerBytes;
     private final long bytesPerUnit;
 
-    /** The marks that are kept, in their order. */
-    private final Mark first;
+    /** The markers that are kept, in their order. */
+    private final Marker first;
 
-    private Mark lastKept;
+    private Marker lastKept;
 
-    /** The latest two marks, which enclose the latest stretch. */
-    private Mark previous;
+    /** The latest two markers, which enclose the latest stretch. */
+    private Marker previous;
 
-    private Mark latest;
+    private Marker latest;
     private long latestAddress;
 
     /** The address at which the program began to allocate after the last collection. */
     private long start;
 
     /** The start of a stretch. */
-    private static final class Mark {
-        Mark next;
+    private static final class Marker {
+        Marker next;
         boolean ofAgent;
 
         /** Null unless the stretch is a sample. */
@@ -49,18 +49,18 @@ final class HeapMarks {
     }
 
     /** Begins with the agent's turn. */
-    HeapMarks() {
-        markBytes = PostageLayout.size(new Mark());
+    HeapMarkers() {
+        markerBytes = PostageLayout.size(new Marker());
         housekeeping.collectAndWait();
-        // addresses may be compressed. Another thread can come between two marks, but hardly every time
+        // addresses may be compressed. Another thread can come between two markers, but hardly every time
         long units = Long.MAX_VALUE;
         for (int i = 0; i < 10; i++) {
-            Mark one = new Mark();
-            one.next = new Mark();
+            Marker one = new Marker();
+            one.next = new Marker();
             units = Math.min(units, Math.abs(addresses.of(one.next) - addresses.of(one)));
         }
-        bytesPerUnit = markBytes / units;
-        first = new Mark();
+        bytesPerUnit = markerBytes / units;
+        first = new Marker();
         first.ofAgent = true;
         lastKept = first;
         start = addresses.of(first);
@@ -68,7 +68,7 @@ final class HeapMarks {
 
     /** Ends the agent's turn. */
     void resume() {
-        latest = new Mark();
+        latest = new Marker();
         latestAddress = addresses.of(latest);
         keep(latest);
     }
@@ -80,7 +80,7 @@ final class HeapMarks {
      */
     long advance() {
         previous = latest;
-        latest = new Mark();
+        latest = new Marker();
         long bytes = between(previous, latest);
         if (addresses.of(previous) != latestAddress || bytes < 0) {
             throw new UnsupportedOperationException(TOO_SMALL);
@@ -102,10 +102,10 @@ final class HeapMarks {
         previous.weight = weight;
     }
 
-    private void keep(Mark mark) {
-        if (mark != lastKept) {
-            lastKept.next = mark;
-            lastKept = mark;
+    private void keep(Marker marker) {
+        if (marker != lastKept) {
+            lastKept.next = marker;
+            lastKept = marker;
         }
     }
 
@@ -117,41 +117,41 @@ final class HeapMarks {
     /**
      * In the agent's turn, collects garbage and returns the program's live bytes.
      *
-     * @throws UnsupportedOperationException if the marks show that the collector does not work as this class assumes
+     * @throws UnsupportedOperationException if the markers show that the collector does not work as this class assumes
      */
     long collect() {
-        Mark beforeGarbage = new Mark();
-        beforeGarbage.next = new Mark();
-        beforeGarbage.next = new Mark();
+        Marker beforeGarbage = new Marker();
+        beforeGarbage.next = new Marker();
+        beforeGarbage.next = new Marker();
         housekeeping.collectAndWait();
         if (between(beforeGarbage, beforeGarbage.next) != 0) {
             throw new UnsupportedOperationException(NOT_COMPACTED);
         }
         long live = 0;
-        for (Mark mark = first; mark.next != null; mark = mark.next) {
-            long bytes = between(mark, mark.next);
+        for (Marker marker = first; marker.next != null; marker = marker.next) {
+            long bytes = between(marker, marker.next);
             if (bytes < 0) {
                 throw new UnsupportedOperationException(TOO_SMALL);
             }
-            live += mark.ofAgent ? 0 : bytes;
+            live += marker.ofAgent ? 0 : bytes;
         }
-        start = addresses.of(new Mark());
+        start = addresses.of(new Marker());
         return live;
     }
 
     /** After a collection, estimates the live bytes by line. */
     Map<StackTraceElement, Long> liveByLine() {
         Map<StackTraceElement, Long> lines = new HashMap<>();
-        for (Mark mark = first; mark.next != null; mark = mark.next) {
-            long bytes = Math.round(mark.weight * between(mark, mark.next));
+        for (Marker marker = first; marker.next != null; marker = marker.next) {
+            long bytes = Math.round(marker.weight * between(marker, marker.next));
             if (bytes > 0) {
-                lines.put(mark.line, lines.getOrDefault(mark.line, 0L) + bytes);
+                lines.put(marker.line, lines.getOrDefault(marker.line, 0L) + bytes);
             }
         }
         return lines;
     }
 
-    private long between(Mark one, Mark next) {
-        return (addresses.of(next) - addresses.of(one)) * bytesPerUnit - markBytes;
+    private long between(Marker one, Marker next) {
+        return (addresses.of(next) - addresses.of(one)) * bytesPerUnit - markerBytes;
     }
 }

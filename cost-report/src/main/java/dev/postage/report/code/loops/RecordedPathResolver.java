@@ -15,7 +15,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Finds the call paths that the agent has recorded in the class files. Not thread-safe. */
-final class Sightings {
+final class RecordedPathResolver {
     private static final Pattern MEMOISING = Pattern.compile("kotlin\\.\\w*Lazy.*|com\\.google\\..*Memoizing.*"
             + "|org\\.springframework\\..*(SingletonSupplier|\\.Lazy)#.*");
 
@@ -27,7 +27,7 @@ final class Sightings {
 
     private final MainLoops loops;
 
-    Sightings(MainLoops loops) {
+    RecordedPathResolver(MainLoops loops) {
         this.loops = loops;
     }
 

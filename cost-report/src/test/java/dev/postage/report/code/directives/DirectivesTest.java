@@ -1,4 +1,4 @@
-package dev.postage.report.code.marks;
+package dev.postage.report.code.directives;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,9 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which comments are marks, and which of those get a warning. */
-final class MarksTest {
+final class DirectivesTest {
     private static final String PATH = "src/main/java/shop/Decoder.java";
-    private static final Pattern CLUE = Pattern.compile(Mark.CLUE, Pattern.CASE_INSENSITIVE);
+    private static final Pattern CLUE = Pattern.compile(Directive.CLUE, Pattern.CASE_INSENSITIVE);
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -49,8 +49,8 @@ final class MarksTest {
             // the entry point is postage:hot         | MISSPELT
             // runs once, postage:ignroe              | MISSPELT
             """)
-    void readsACommentAsPeopleTypeIt(String comment, Mark.Kind kind) {
-        assertThat(Mark.in(PATH, comment)).extracting(Mark::kind).containsExactly(kind);
+    void readsACommentAsPeopleTypeIt(String comment, Directive.Kind kind) {
+        assertThat(Directive.in(PATH, comment)).extracting(Directive::kind).containsExactly(kind);
         assertThat(comment).containsPattern(CLUE);
     }
 
@@ -73,7 +73,7 @@ final class MarksTest {
                 "int price = free ? postage:hot;"
             })
     void takesNeitherProseNorCodeForAMark(String text) {
-        assertThat(Mark.in(PATH, text)).isEmpty();
+        assertThat(Directive.in(PATH, text)).isEmpty();
     }
 
     @ParameterizedTest
@@ -83,9 +83,9 @@ final class MarksTest {
         String fromGit = new String(text.getBytes(charset), StandardCharsets.UTF_8);
 
         assertThat(fromGit).containsPattern(CLUE);
-        assertThat(HotMark.in(Map.of(PATH, fromGit))).singleElement().satisfies(hot -> {
-            assertThat(hot.mark().line()).isEqualTo(3);
-            assertThat(hot.declaration()).map(HotMark.Declaration::name).contains("read");
+        assertThat(HotDirective.in(Map.of(PATH, fromGit))).singleElement().satisfies(hot -> {
+            assertThat(hot.directive().line()).isEqualTo(3);
+            assertThat(hot.declaration()).map(HotDirective.Declaration::name).contains("read");
         });
     }
 
@@ -109,21 +109,21 @@ final class MarksTest {
             """)
     void silencesItsOwnLineOrTheNextStatement(String code, int line) {
         String source = code.replace("MARK", "// postage:ignore").replace('~', '\n');
-        Marks marks = new Marks(Map.of(PATH, source));
-        marks.acceptWellPlacedSilencers();
+        Directives directives = new Directives(Map.of(PATH, source));
+        directives.acceptWellPlacedSilencers();
 
-        assertThat(Mark.in(PATH, source).get(0).silences(line)).isEqualTo(line > 0);
-        assertThat(marks.warnings()).hasSize(line == 0 ? 1 : 0);
+        assertThat(Directive.in(PATH, source).get(0).silences(line)).isEqualTo(line > 0);
+        assertThat(directives.warnings()).hasSize(line == 0 ? 1 : 0);
     }
 
     @Test
     void warnsOfEveryMarkThatNobodyAccepts() {
-        Marks marks = new Marks(Map.of(
+        Directives directives = new Directives(Map.of(
                 PATH,
                 "a(); // postage:ignore\nb(); // postage:ignore\n// postage:hto\n// postage hot\n// postage:hot"));
-        marks.accept(marks.open(Mark.Kind.IGNORE).get(0));
+        directives.accept(directives.open(Directive.Kind.IGNORE).get(0));
 
-        assertThat(marks.warnings())
+        assertThat(directives.warnings())
                 .containsExactly(
                         "The mark at Decoder.java:2 has no effect. These tests get no advice there."
                                 + " Delete postage:ignore, unless a scenario or 'postage compare' needs it.",
@@ -135,7 +135,7 @@ final class MarksTest {
 
     @Test
     void warnsOfAMarkInAnotherLanguage() {
-        List<String> warnings = new Marks(Map.of("src/decoder.clj", "(ns shop)\n;; postage:hot\n")).warnings();
+        List<String> warnings = new Directives(Map.of("src/decoder.clj", "(ns shop)\n;; postage:hot\n")).warnings();
 
         assertThat(warnings).singleElement().asString().contains("decoder.clj:2", "only reads marks in .java");
     }

@@ -18,7 +18,7 @@ import java.util.List;
  * @param sourceName the name in the source code, which differs from the method's for Spock, Kotest and some Kotlin
  *     functions
  */
-public record PointCounts(
+public record TestCounts(
         String className,
         MethodName method,
         long runs,
@@ -28,8 +28,8 @@ public record PointCounts(
         Cost lowest,
         Cost highest,
         String sourceName) {
-    /** A point whose source name is the name of its method. */
-    public PointCounts(
+    /** A test whose source name is the name of its method. */
+    public TestCounts(
             String className,
             MethodName method,
             long runs,
@@ -41,12 +41,12 @@ public record PointCounts(
         this(className, method, runs, thrown, first, later, lowest, highest, method.name());
     }
 
-    PointCounts named(String name) {
-        return new PointCounts(className, method, runs, thrown, first, later, lowest, highest, name);
+    TestCounts named(String name) {
+        return new TestCounts(className, method, runs, thrown, first, later, lowest, highest, name);
     }
 
-    PointCounts withItems(List<ItemCount> ofFirst, List<ItemCount> ofLater) {
-        return new PointCounts(
+    TestCounts withItems(List<ItemCount> ofFirst, List<ItemCount> ofLater) {
+        return new TestCounts(
                 className, method, runs, thrown, first.with(ofFirst), later.with(ofLater), lowest, highest, sourceName);
     }
 

@@ -1,4 +1,4 @@
-package dev.postage.report.code.marks;
+package dev.postage.report.code.directives;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -3,9 +3,9 @@ package dev.postage.agent.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
+import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,61 +19,56 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What each test and each other delivery point costs is told apart, unless the JVM is one that Postage starts. */
 @Tag("ci")
-class PointsIT {
+class TestRowsIT {
     private static final String PROGRAM = "dev.postage.agent.traces.PointsProgram";
-    private static final PointCounts.Cost NOTHING = new PointCounts.Cost(0, 0, 0);
-    private static final PointCounts.Cost CHEAP = new PointCounts.Cost(7, 1, 24);
-    private static final PointCounts.Cost DEAR = new PointCounts.Cost(116, 10, 240);
+    private static final TestCounts.Cost NOTHING = new TestCounts.Cost(0, 0, 0);
+    private static final TestCounts.Cost CHEAP = new TestCounts.Cost(7, 1, 24);
+    private static final TestCounts.Cost DEAR = new TestCounts.Cost(116, 10, 240);
 
     private static final String[] MIXED = {"cheap", "outer", "recursive", "failing", "failing", "dear", "thread"};
 
-    private static Map<String, PointCounts> mixed;
+    private static Map<String, TestCounts> mixed;
 
     @TempDir
     private Path folder;
 
     @BeforeAll
     static void countTestsOfEveryKind(@TempDir Path folder) throws IOException {
-        mixed = points(program(List.of(), MIXED).quick().counts(folder));
+        mixed = tests(program(List.of(), MIXED).quick().counts(folder));
     }
 
     @Test
     void countsEachTestByItself() throws IOException {
-        assertThat(points(List.of(), "cheap", "dear", "cheap", "cheap"))
+        assertThat(tests(List.of(), "cheap", "dear", "cheap", "cheap"))
                 .isEqualTo(Map.of(
                         "PointsProgram.cheap",
-                                point("PointsProgram", "cheap", 3, CHEAP, new PointCounts.Cost(14, 2, 48), CHEAP),
+                                test("PointsProgram", "cheap", 3, CHEAP, new TestCounts.Cost(14, 2, 48), CHEAP),
                         "PointsProgram.dear", once("PointsProgram", "dear", DEAR)));
     }
 
     @Test
     void countsTheSameByCallPath() throws IOException {
         // instruments and verifies the JDK's classes too
-        assertThat(points(program(List.of("tree=on"), MIXED).counts(folder)))
+        assertThat(tests(program(List.of("tree=on"), MIXED).counts(folder)))
                 .isEqualTo(mixed)
                 .hasSize(5);
     }
 
     @Test
     void countsADeliveryWithinATestForBoth() throws IOException {
-        Map<String, PointCounts> points = points(List.of("delivery=" + PROGRAM + "#handle"), "outer");
-        assertThat(points.get("PointsProgram.outer").first()).isEqualTo(new PointCounts.Cost(19, 2, 48));
-        assertThat(points.get("PointsProgram.handle").first()).isEqualTo(CHEAP);
-        assertThat(points.get("PointsProgram.cheap").first()).isEqualTo(CHEAP);
+        Map<String, TestCounts> tests = tests(List.of("delivery=" + PROGRAM + "#handle"), "outer");
+        assertThat(tests.get("PointsProgram.outer").first()).isEqualTo(new TestCounts.Cost(19, 2, 48));
+        assertThat(tests.get("PointsProgram.handle").first()).isEqualTo(CHEAP);
+        assertThat(tests.get("PointsProgram.cheap").first()).isEqualTo(CHEAP);
     }
 
-    private static PointCounts once(String type, String method, PointCounts.Cost cost) {
-        return point(type, method, 1, cost, NOTHING, NOTHING);
+    private static TestCounts once(String type, String method, TestCounts.Cost cost) {
+        return test(type, method, 1, cost, NOTHING, NOTHING);
     }
 
-    private static PointCounts point(
-            String type,
-            String method,
-            long runs,
-            PointCounts.Cost first,
-            PointCounts.Cost later,
-            PointCounts.Cost each) {
-        return new PointCounts(
+    private static TestCounts test(
+            String type, String method, long runs, TestCounts.Cost first, TestCounts.Cost later, TestCounts.Cost each) {
+        return new TestCounts(
                 "dev.postage.agent.traces." + type,
                 new MethodName("dev.postage.agent.traces." + type, method, "()V"),
                 runs,
@@ -86,21 +81,21 @@ class PointsIT {
 
     @Test
     void countsRecursionOnce() {
-        PointCounts recursive = mixed.get("PointsProgram.recursive");
+        TestCounts recursive = mixed.get("PointsProgram.recursive");
         assertThat(recursive.runs()).isEqualTo(1);
-        assertThat(recursive.first()).isEqualTo(new PointCounts.Cost(22, 0, 0));
+        assertThat(recursive.first()).isEqualTo(new TestCounts.Cost(22, 0, 0));
     }
 
     @Test
     void saysWhichRunsAnExceptionHasEnded() {
-        PointCounts failing = mixed.get("PointsProgram.failing");
+        TestCounts failing = mixed.get("PointsProgram.failing");
         assertThat(List.of(failing.runs(), failing.thrown())).containsExactly(2L, 2L);
-        assertThat(failing.later()).isEqualTo(new PointCounts.Cost(2, 0, 0));
+        assertThat(failing.later()).isEqualTo(new TestCounts.Cost(2, 0, 0));
     }
 
     @Test
     void namesAnInheritedTestByTheClassThatRanIt() throws IOException {
-        assertThat(points(List.of(), "cheap", "inherited"))
+        assertThat(tests(List.of(), "cheap", "inherited"))
                 .containsOnlyKeys("PointsProgram.cheap", "PointsProgram$Inheriting.cheap");
     }
 
@@ -108,7 +103,7 @@ class PointsIT {
     @Test
     void keepsTheCountsOfAThreadWhole() throws IOException {
         RawCounts ended = counts(List.of(), "cheap", "exit");
-        assertThat(ended.points()).extracting(point -> point.method().name()).containsExactly("cheap", "dear");
+        assertThat(ended.tests()).extracting(test -> test.method().name()).containsExactly("cheap", "dear");
         assertThat(work(ended))
                 .isEqualTo(work(counts(List.of("apart=off"), "cheap", "exit")))
                 .isGreaterThan(100);
@@ -116,13 +111,13 @@ class PointsIT {
 
     @Test
     void tellsNothingApartInAJvmThatPostageStarts() throws IOException {
-        assertThat(counts(List.of("pin=on"), "cheap").points()).isEmpty();
-        assertThat(counts(List.of("pin=on", "apart=on"), "cheap").points()).hasSize(1);
+        assertThat(counts(List.of("pin=on"), "cheap").tests()).isEmpty();
+        assertThat(counts(List.of("pin=on", "apart=on"), "cheap").tests()).hasSize(1);
     }
 
     @Test
     void takesMoreMethodsForTests() throws IOException {
-        assertThat(points(List.of("test=" + PROGRAM + "#handle", "test=@some.Other"), "outer"))
+        assertThat(tests(List.of("test=" + PROGRAM + "#handle", "test=@some.Other"), "outer"))
                 .containsOnlyKeys("PointsProgram.outer", "PointsProgram.cheap", "PointsProgram.handle");
     }
 
@@ -140,20 +135,20 @@ class PointsIT {
         return instructions;
     }
 
-    private Map<String, PointCounts> points(List<String> options, String... methods) throws IOException {
-        return points(counts(options, methods));
+    private Map<String, TestCounts> tests(List<String> options, String... methods) throws IOException {
+        return tests(counts(options, methods));
     }
 
-    private static Map<String, PointCounts> points(RawCounts counts) {
-        Map<String, PointCounts> points = new TreeMap<>();
-        counts.points().forEach(point -> {
-            String type = point.className();
-            points.put(
+    private static Map<String, TestCounts> tests(RawCounts counts) {
+        Map<String, TestCounts> tests = new TreeMap<>();
+        counts.tests().forEach(test -> {
+            String type = test.className();
+            tests.put(
                     type.substring(type.lastIndexOf('.') + 1) + "."
-                            + point.method().name(),
-                    point);
+                            + test.method().name(),
+                    test);
         });
-        return points;
+        return tests;
     }
 
     private RawCounts counts(List<String> options, String... methods) throws IOException {

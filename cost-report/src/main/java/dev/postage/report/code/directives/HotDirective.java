@@ -1,4 +1,4 @@
-package dev.postage.report.code.marks;
+package dev.postage.report.code.directives;
 
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.files.SourceSyntax;
@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the declaration that a mark makes hot, which begins on the mark's line or below it. */
-public record HotMark(Mark mark) {
+/** Reads the declaration that a directive makes hot, which begins on the directive's line or below it. */
+public record HotDirective(Directive directive) {
     private static final Pattern ANNOTATION = Pattern.compile("@(?!interface\\b)[\\w.:]++");
 
     /** Modifiers and types, and then the name. */
@@ -34,13 +34,14 @@ public record HotMark(Mark mark) {
             Pattern.compile("\\b(class|interface|enum|record|object|val|var|return|new|throw|else|assert)\\s|->"
                     + "|(?s)^(?!.*\\bfun\\s).*\\.\\s*$");
 
-    /** The hot marks in some source files, which are given by their paths. */
-    public static List<HotMark> in(Map<String, String> sources) {
-        return new Marks(sources).open(Mark.Kind.HOT).stream().map(HotMark::new).toList();
+    /** The hot directives in some source files, which are given by their paths. */
+    public static List<HotDirective> in(Map<String, String> sources) {
+        return new Directives(sources)
+                .open(Directive.Kind.HOT).stream().map(HotDirective::new).toList();
     }
 
     /**
-     * The declaration that a mark belongs to.
+     * The declaration that a directive belongs to.
      *
      * @param types the names of the types and enum constants around it, the outermost first
      * @param name as in a class file
@@ -62,8 +63,8 @@ public record HotMark(Mark mark) {
 
     /** Empty if anything but a method follows. */
     Optional<Declaration> declaration() {
-        String code = codeOf(mark.source());
-        Matcher head = HEAD.matcher(code).region(mark.position(), code.length());
+        String code = codeOf(directive.source());
+        Matcher head = HEAD.matcher(code).region(directive.position(), code.length());
         if (!head.lookingAt() || NO_METHOD.matcher(head.group(1)).find()) {
             return Optional.empty();
         }
@@ -84,7 +85,7 @@ public record HotMark(Mark mark) {
 
     private List<String> typesAround(String code) {
         Deque<String> open = new ArrayDeque<>();
-        BRACE.matcher(code).region(0, mark.position()).results().forEach(brace -> {
+        BRACE.matcher(code).region(0, directive.position()).results().forEach(brace -> {
             if (brace.group().equals("}")) {
                 open.pollLast();
             } else if (brace.group().endsWith("{")) {
@@ -117,15 +118,15 @@ public record HotMark(Mark mark) {
     }
 
     /** The place of the same declaration in another version of the file, whether or not it is marked there. */
-    Optional<HotMark> movedTo(String other) {
+    Optional<HotDirective> movedTo(String other) {
         String code = codeOf(other);
         return declaration().stream()
                 .map(own -> Stream.of(own.signature().split(" ", 0))
                         .map(Pattern::quote)
                         .collect(Collectors.joining("\\s+")))
                 .flatMap(signature -> Pattern.compile(signature).matcher(code).results())
-                .map(found ->
-                        new HotMark(new Mark(mark.path(), other, Mark.lineStart(other, found.start()), mark.kind())))
+                .map(found -> new HotDirective(new Directive(
+                        directive.path(), other, Directive.lineStart(other, found.start()), directive.kind())))
                 .filter(moved -> moved.declaration().equals(declaration()))
                 .findFirst();
     }
@@ -134,18 +135,18 @@ public record HotMark(Mark mark) {
     boolean isSourceOf(CompiledClass type) {
         String topLevel = type.name().replaceAll(".*\\.|\\$.*", "");
         boolean inFile = type.sourceFile().isEmpty()
-                ? mark.source().contains(topLevel) && declares(topLevel)
-                : type.sourceFile().equals(mark.fileName());
+                ? directive.source().contains(topLevel) && declares(topLevel)
+                : type.sourceFile().equals(directive.fileName());
         return inFile && isInPackage(type.name());
     }
 
     private boolean declares(String type) {
-        return TYPE.matcher(codeOf(mark.source())).results().anyMatch(found -> type.equals(found.group(1)));
+        return TYPE.matcher(codeOf(directive.source())).results().anyMatch(found -> type.equals(found.group(1)));
     }
 
     boolean isInPackage(String className) {
         return className
                 .substring(0, Math.max(0, className.lastIndexOf('.')))
-                .equals(SourceSyntax.packageOf(mark.fileName(), mark.source()));
+                .equals(SourceSyntax.packageOf(directive.fileName(), directive.source()));
     }
 }

@@ -1,4 +1,4 @@
-package dev.postage.report.code.marks;
+package dev.postage.report.code.directives;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -70,12 +70,12 @@ final class HotMethodFinderTest {
         return (place.isEmpty() ? SOURCE : SOURCE.replace("@" + place, "// postage:hot")).replaceAll("@\\d", "");
     }
 
-    private static Marks marksAt(String place) {
-        return new Marks(Map.of(PATH, markedAt(place)));
+    private static Directives directivesAt(String place) {
+        return new Directives(Map.of(PATH, markedAt(place)));
     }
 
-    private static HotMark markIn(String source) {
-        return HotMark.in(Map.of(PATH, source)).get(0);
+    private static HotDirective directiveIn(String source) {
+        return HotDirective.in(Map.of(PATH, source)).get(0);
     }
 
     private static String namesIn(HotMethodFinder finder) {
@@ -97,11 +97,11 @@ final class HotMethodFinderTest {
     })
     void marksTheDeclarationThatFollows(String place, String method) {
         HotMethodFinder finder = new HotMethodFinder(classes);
-        Marks marks = marksAt(place);
-        finder.add(marks, path -> false);
+        Directives directives = directivesAt(place);
+        finder.add(directives, path -> false);
 
         assertThat(namesIn(finder)).isEqualTo(method);
-        assertThat(marks.warnings()).isEmpty();
+        assertThat(directives.warnings()).isEmpty();
     }
 
     @ParameterizedTest
@@ -111,7 +111,7 @@ final class HotMethodFinderTest {
                 new HotMethodFinder(Sources.classFiles(folder, "Decoder", markedAt(""), option).stream()
                         .flatMap(bytes -> CompiledClass.of(bytes, false).stream())
                         .toList());
-        List.of("3", "4", "0").forEach(place -> finder.add(marksAt(place), path -> false));
+        List.of("3", "4", "0").forEach(place -> finder.add(directivesAt(place), path -> false));
 
         assertThat(namesIn(finder).split(" ", 0))
                 .containsExactlyInAnyOrder("Decoder#<init>(", "Decoder#decode([B", "Decoder$Printer#take(LString;");
@@ -121,23 +121,26 @@ final class HotMethodFinderTest {
     @CsvSource({"1, 2", "2, 4", "7, 15"})
     void warnsOfAMarkAboveAClassAFieldOrAStatement(String place, int line) {
         HotMethodFinder finder = new HotMethodFinder(classes);
-        Marks marks = marksAt(place);
-        finder.add(marks, path -> false);
+        Directives directives = directivesAt(place);
+        finder.add(directives, path -> false);
 
         assertThat(finder.paths()).isEmpty();
-        assertThat(marks.warnings()).singleElement().asString().contains("Decoder.java:" + line + " has no effect");
+        assertThat(directives.warnings())
+                .singleElement()
+                .asString()
+                .contains("Decoder.java:" + line + " has no effect");
     }
 
     @Test
     void takesNeitherAStringNorProseForAMark() {
-        assertThat(HotMark.in(Map.of(PATH, markedAt("") + "// see postage:hot\n// postage:hotter")))
+        assertThat(HotDirective.in(Map.of(PATH, markedAt("") + "// see postage:hot\n// postage:hotter")))
                 .isEmpty();
     }
 
     @Test
     void keepsADeletedMarkOnItsOverload() {
         HotMethodFinder finder = new HotMethodFinder(classes);
-        finder.addEarlier(markIn("\n\n" + markedAt("4")), markedAt(""), Map.of());
+        finder.addEarlier(directiveIn("\n\n" + markedAt("4")), markedAt(""), Map.of());
 
         assertThat(namesIn(finder)).isEqualTo("Decoder#decode([B");
     }
@@ -147,8 +150,8 @@ final class HotMethodFinderTest {
         String source =
                 "class A { class V3 {\nint unpack(int b) {}\nint pack(int b) {} }\nclass V5 {\n%s\nint pack(int b) {} } }";
 
-        assertThat(markIn(source.formatted("// postage:hot")).movedTo(source.formatted("")))
-                .map(moved -> moved.mark().line())
+        assertThat(directiveIn(source.formatted("// postage:hot")).movedTo(source.formatted("")))
+                .map(moved -> moved.directive().line())
                 .contains(6);
     }
 
@@ -156,7 +159,7 @@ final class HotMethodFinderTest {
     void followsADeletedMarkToItsRenamedMethod() {
         HotMethodFinder finder = new HotMethodFinder(classes);
         finder.addEarlier(
-                markIn("package shop; class Decoder {\n// postage:hot\nvoid aid() {} }"),
+                directiveIn("package shop; class Decoder {\n// postage:hot\nvoid aid() {} }"),
                 markedAt(""),
                 Map.of(new MethodKey("shop.Decoder", "aid", "()V"), new MethodKey("shop.Decoder", "helper", "()V")));
 
@@ -172,9 +175,9 @@ final class HotMethodFinderTest {
             constructor(size: Int) : this(size, 0) {}                                   | <init> | true
             """)
     void readsKotlinDeclarations(String code, String name, boolean hasBody) {
-        assertThat(markIn("/* postage:hot */\n" + code).declaration())
+        assertThat(directiveIn("/* postage:hot */\n" + code).declaration())
                 .hasValueSatisfying(found -> assertThat(found)
-                        .extracting(HotMark.Declaration::name, HotMark.Declaration::hasBody)
+                        .extracting(HotDirective.Declaration::name, HotDirective.Declaration::hasBody)
                         .containsExactly(name, hasBody));
     }
 
@@ -196,7 +199,7 @@ final class HotMethodFinderTest {
     @Test
     void aPathGoesThroughAnonymousClasses() {
         HotMethodFinder finder = new HotMethodFinder(classes);
-        finder.add(marksAt("4"), path -> false);
+        finder.add(directivesAt("4"), path -> false);
 
         assertThat(finder.paths().get(0).reach())
                 .map(MethodKey::name)

@@ -9,9 +9,9 @@ import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Reports each call of a method to {@code PostageLaps}, and each round of those of its loops that call something. */
-public final class LapVisitor extends MethodVisitor {
-    private static final String LAPS = "dev/postage/agent/boot/PostageLaps";
+/** Reports each call of a method to {@code PostageLoopFinder}, and each round of those of its loops that call something. */
+public final class IterationVisitor extends MethodVisitor {
+    private static final String LOOP_FINDER = "dev/postage/agent/boot/PostageLoopFinder";
 
     private final MethodVisitor uncounted;
     private final MethodPlan plan;
@@ -20,7 +20,7 @@ public final class LapVisitor extends MethodVisitor {
     /** The numbers of the loops whose heads have been visited, by offset. */
     private final OffsetIntMap loops = new OffsetIntMap();
 
-    private LapVisitor(MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, ClassContext context) {
+    private IterationVisitor(MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, ClassContext context) {
         super(Opcodes.ASM9, counting);
         this.uncounted = uncounted;
         this.plan = plan;
@@ -29,13 +29,13 @@ public final class LapVisitor extends MethodVisitor {
 
     /**
      * Returns {@code counting}, wrapped if the class can start a program. Only the JVMs of users have buffers, and they
-     * need no laps.
+     * need no iterations.
      *
      * @param uncounted the visitor that {@code counting} writes to
      */
     public static MethodVisitor around(
             MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, ClassContext context) {
-        return appliesTo(plan, context) ? new LapVisitor(counting, uncounted, plan, context) : counting;
+        return appliesTo(plan, context) ? new IterationVisitor(counting, uncounted, plan, context) : counting;
     }
 
     static boolean appliesTo(MethodPlan plan, ClassContext context) {
@@ -45,14 +45,14 @@ public final class LapVisitor extends MethodVisitor {
     @Override
     public void visitCode() {
         super.visitCode();
-        report(context.nextLapCandidate());
+        report(context.nextLoopCandidate());
     }
 
     @Override
     public void visitLabel(Label label) {
         int offset = OffsetReader.offsetOf(label);
         if (plan.facts().callingLoops.contains(offset)) {
-            loops.put(offset, context.nextLapCandidate());
+            loops.put(offset, context.nextLoopCandidate());
         }
         super.visitLabel(label);
     }
@@ -69,6 +69,6 @@ public final class LapVisitor extends MethodVisitor {
     /** Stack: unchanged. */
     private void report(int candidate) {
         CounterCalls.push(uncounted, candidate);
-        CounterCalls.call(uncounted, LAPS, "lap", "(I)V");
+        CounterCalls.call(uncounted, LOOP_FINDER, "iteration", "(I)V");
     }
 }

@@ -1,4 +1,4 @@
-package dev.postage.report.code.marks;
+package dev.postage.report.code.directives;
 
 import dev.postage.report.files.SourceSyntax;
 import dev.postage.report.files.Spelling;
@@ -19,20 +19,20 @@ import java.util.stream.Stream;
  * @param source the text of that file, whose lines end with a line feed
  * @param position that of the start of its line in the text
  */
-public record Mark(String path, String source, int position, Kind kind) {
-    /** The extensions of the files to search. They include languages whose marks only get a warning. */
+public record Directive(String path, String source, int position, Kind kind) {
+    /** The extensions of the files to search. They include languages whose directives only get a warning. */
     public static final List<String> EXTENSIONS =
             List.of("java kt groovy scala kts aj xtend clj cljc js ts py rb go rs c cpp cs".split(" ", 0));
 
-    /** A POSIX extended expression that finds every line with a mark and few others, if case is ignored. */
+    /** A POSIX extended expression that finds every line with a directive and few others, if case is ignored. */
     public static final String CLUE = "postage *:|(^|[/*#;])[^a-z\"]*postage[^a-z/]|p[a-z]{4,7}: ?(hot|ignore)"
             + "|postage(hot|ignore)|(hot|ignore) *: *postage|p[^ -~]o[^ -~]s[^ -~]t"; // UTF-16
 
-    /** A word that may be our name, and the next one. A closing quote or tag shows that a mark is only mentioned. */
+    /** A word that may be our name, and the next one. A closing quote or tag shows that a directive is only mentioned. */
     private static final Pattern WORDS = Pattern.compile("(?im)(?<start>^[\\h/*#;@]*+)?\\b(?<name>p[a-z]{4,7})"
             + "(?=(?<gap>[\\h:=_-]++|\\.)(?<word>[a-z]++(?:-\\w++)*+)(?![`'\"}<])(?<more>\\h++\\w)?)");
 
-    /** A comment with no other words than those of a mark, whatever its punctuation. */
+    /** A comment with no other words than those of a directive, whatever its punctuation. */
     private static final Pattern BARE =
             Pattern.compile("(?i)\\W*+(postage\\W*+(hot|ignore)|(hot|ignore) *: *postage)\\W*+");
 
@@ -43,7 +43,7 @@ public record Mark(String path, String source, int position, Kind kind) {
             + "(?:package|import|class|interface|enum|public|protected|private|void|fun)\\s"
             + "|\\s*+(?!(?:else|new|return|throw)\\b)\\w[\\w.<>\\[\\]]*+ \\w++\\((?=.*\\{))[^={]*+\\{?\\s*+");
 
-    /** What a mark asks for. */
+    /** What a directive asks for. */
     public enum Kind {
         HOT,
         IGNORE,
@@ -51,29 +51,30 @@ public record Mark(String path, String source, int position, Kind kind) {
         OTHER_LANGUAGE
     }
 
-    /** The marks in a file, from top to bottom. */
-    public static List<Mark> in(String path, String text) {
+    /** The directives in a file, from top to bottom. */
+    public static List<Directive> in(String path, String text) {
         String source = normalised(text);
         boolean readable = SourceSyntax.isSource(path);
         Stream<MatchResult> comments = readable
                 ? SourceSyntax.commentsIn(source)
                 : FOREIGN_COMMENT.matcher(source).results();
-        List<Mark> marks = new ArrayList<>();
+        List<Directive> directives = new ArrayList<>();
         comments.forEach(comment -> {
-            int known = marks.size();
+            int known = directives.size();
             for (Matcher words = WORDS.matcher(comment.group()); words.find(); ) {
                 int line = lineStart(source, comment.start() + words.start());
                 kindOf(words)
-                        .ifPresent(it -> marks.add(new Mark(path, source, line, readable ? it : Kind.OTHER_LANGUAGE)));
+                        .ifPresent(it ->
+                                directives.add(new Directive(path, source, line, readable ? it : Kind.OTHER_LANGUAGE)));
             }
-            if (marks.size() == known && BARE.matcher(comment.group()).matches()) {
-                marks.add(new Mark(path, source, lineStart(source, comment.start()), Kind.MISSPELT));
+            if (directives.size() == known && BARE.matcher(comment.group()).matches()) {
+                directives.add(new Directive(path, source, lineStart(source, comment.start()), Kind.MISSPELT));
             }
         });
-        return marks;
+        return directives;
     }
 
-    /** Drops a byte order mark and the zero bytes of UTF-16, and ends each line with a line feed. */
+    /** Drops a byte order directive and the zero bytes of UTF-16, and ends each line with a line feed. */
     static String normalised(String text) {
         return text.replaceAll("[\\x00\\uFEFF\\uFFFD]", "").replaceAll("\r\n?", "\n");
     }
@@ -90,7 +91,7 @@ public record Mark(String path, String source, int position, Kind kind) {
         if (prefix && word.equals("hot") && first) {
             return Optional.of(Kind.HOT);
         }
-        // other tools want their own marks first, so this one may stand anywhere in a comment
+        // other tools want their own directives first, so this one may stand anywhere in a comment
         if (prefix && word.equals("ignore") && (first || joined || last)) {
             return Optional.of(Kind.IGNORE);
         }
@@ -137,7 +138,7 @@ public record Mark(String path, String source, int position, Kind kind) {
     }
 
     private Stream<String> codeLines() {
-        return HotMark.codeOf(source).substring(position).lines();
+        return HotDirective.codeOf(source).substring(position).lines();
     }
 
     String fileName() {

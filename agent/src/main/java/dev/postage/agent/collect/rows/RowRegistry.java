@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Names the tests and delivery points that threads enter, and keeps the statistics of each. Thread-safe. */
-public final class PointRegistry {
+public final class RowRegistry {
     /** How many rows requests can have, besides those for the rest. */
     private static final int MOST_ROWS = 1_000;
 
@@ -33,10 +33,10 @@ public final class PointRegistry {
     private final Map<Place, String> sourceNames = new HashMap<>();
 
     /** By name, in the order in which they are written. Several class loaders may define the same class. */
-    private final Map<String, InvocationStatistics> points = new TreeMap<>();
+    private final Map<String, InvocationStatistics> byKey = new TreeMap<>();
 
     /** @param width how many numbers a cost has */
-    public PointRegistry(SiteRegistry registry, ClassOrigins origins, int width) {
+    public RowRegistry(SiteRegistry registry, ClassOrigins origins, int width) {
         this.registry = registry;
         this.origins = origins;
         this.width = width;
@@ -56,16 +56,16 @@ public final class PointRegistry {
     }
 
     /** Null for a lambda test that is counted as an annotated method instead. */
-    public InvocationStatistics point(int classNumber, int method, Object self, PostageSuspendCall call) {
+    public InvocationStatistics statistics(int classNumber, int method, Object self, PostageSuspendCall call) {
         if (classNumber != PostageSuspendCall.LAMBDA_TEST) {
-            return point(
+            return statistics(
                     classNumber, method, self == null ? "" : self.getClass().getName());
         }
         if (call.cost instanceof SuspendedInvocation run) {
-            return run.point();
+            return run.statistics();
         }
         Optional<LambdaTest> test = Libraries.LAMBDA_TESTS.describe(self);
-        return test.isEmpty() ? null : lambdaTestPoint(test.get());
+        return test.isEmpty() ? null : lambdaTestStatistics(test.get());
     }
 
     /** The row of a lambda that is a delivery point; null for any other class. */
@@ -93,16 +93,16 @@ public final class PointRegistry {
                 .ofLambda(origins.lambda(classNumber), method);
     }
 
-    private synchronized InvocationStatistics lambdaTestPoint(LambdaTest test) {
+    private synchronized InvocationStatistics lambdaTestStatistics(LambdaTest test) {
         String key = test.className() + "#lambda " + test.path();
-        if (!points.containsKey(key)) {
+        if (!byKey.containsKey(key)) {
             MethodName body = new MethodName(test.className(), test.method(), test.descriptor());
-            points.put(key, new InvocationStatistics(test.className(), body, test.path(), width));
+            byKey.put(key, new InvocationStatistics(test.className(), body, test.path(), width));
         }
-        return points.get(key);
+        return byKey.get(key);
     }
 
-    private synchronized InvocationStatistics point(int classNumber, int method, String className) {
+    private synchronized InvocationStatistics statistics(int classNumber, int method, String className) {
         Place place = new Place(classNumber, method, className);
         InvocationStatistics known = places.get(place);
         if (known == null) {
@@ -113,11 +113,11 @@ public final class PointRegistry {
                     + name.name()
                     + name.descriptor()
                     + (name.name().equals("<init>") ? name.className() : "");
-            known = points.get(key);
+            known = byKey.get(key);
             if (known == null) {
                 known = new InvocationStatistics(
                         type, name, sourceNames.getOrDefault(new Place(classNumber, method, ""), name.name()), width);
-                points.put(key, known);
+                byKey.put(key, known);
             }
             places.put(place, known);
         }
@@ -144,22 +144,22 @@ public final class PointRegistry {
     /** The container of tests that a framework's method is about to run for its receiver. */
     public InvocationStatistics container(int classNumber, int method, Object self) {
         MethodName runner = name(new Place(classNumber, method, ""));
-        InvocationStatistics point = generated(GeneratedTests.container(self, runner.name()), runner);
-        point.container = true;
-        return point;
+        InvocationStatistics statistics = generated(GeneratedTests.container(self, runner.name()), runner);
+        statistics.container = true;
+        return statistics;
     }
 
     private synchronized InvocationStatistics generated(GeneratedTests.Name test, MethodName body) {
         boolean indirect = body.name().equals(GeneratedTests.RUN_TEST);
-        // the method that JUnit 3 goes on to call may be a test by its annotation too, and must share the point
+        // the method that JUnit 3 goes on to call may be a test by its annotation too, and must share the row
         String key = test.className() + (indirect ? "#" + test.name() + "()V" : "#generated " + test.name());
-        if (!points.containsKey(key)) {
+        if (!byKey.containsKey(key)) {
             // the body is shared by many tests, so its name must not identify any
             MethodName method =
                     new MethodName(body.className(), (indirect ? body.name() + " " : "") + test.name(), "()V");
-            points.put(key, new InvocationStatistics(test.className(), method, test.name(), width));
+            byKey.put(key, new InvocationStatistics(test.className(), method, test.name(), width));
         }
-        return points.get(key);
+        return byKey.get(key);
     }
 
     /** The row of the requests with this name and outcome. */
@@ -174,17 +174,17 @@ public final class PointRegistry {
             row = new InvocationStatistics("", new MethodName("", name, ""), name, width);
             row.kind = kind;
             rows.put(name, row);
-            points.put("#".concat(name), row);
+            byKey.put("#".concat(name), row);
         }
         return rows.get(name);
     }
 
-    /** Sorted by name, with the rows of its handlers after each point. */
+    /** Sorted by name, with the rows of its handlers after each row. */
     public synchronized List<InvocationStatistics> all() {
         List<InvocationStatistics> all = new ArrayList<>();
-        for (InvocationStatistics point : points.values()) {
-            all.add(point);
-            all.addAll(point.split.reported());
+        for (InvocationStatistics statistics : byKey.values()) {
+            all.add(statistics);
+            all.addAll(statistics.split.reported());
         }
         return all;
     }

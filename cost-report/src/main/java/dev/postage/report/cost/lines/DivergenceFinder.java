@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Finds where each call path of one version parts from the other version for good: at the first call that is new or is made more
  * often, below the last one that both make alike. A new wrapper is no such place, because the paths meet again below it.
  */
-final class Partings {
+final class DivergenceFinder {
     /** A call that is made over so many times as often is to blame, even if each has become more expensive too. */
     private static final int MUCH_MORE_OFTEN = 2;
 
@@ -40,7 +40,7 @@ final class Partings {
         }
     }
 
-    Partings(Surplus surplus) {
+    DivergenceFinder(Surplus surplus) {
         this.surplus = surplus;
         sites = surplus.sites;
         instructions = withCallees(site -> sites.get(site).cost.instructions());

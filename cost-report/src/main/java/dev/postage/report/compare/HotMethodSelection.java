@@ -1,11 +1,11 @@
 package dev.postage.report.compare;
 
 import dev.postage.report.code.changes.Edits;
-import dev.postage.report.code.marks.HotMark;
-import dev.postage.report.code.marks.HotMethodFinder;
-import dev.postage.report.code.marks.HotPath;
-import dev.postage.report.code.marks.Mark;
-import dev.postage.report.code.marks.Marks;
+import dev.postage.report.code.directives.Directive;
+import dev.postage.report.code.directives.Directives;
+import dev.postage.report.code.directives.HotDirective;
+import dev.postage.report.code.directives.HotMethodFinder;
+import dev.postage.report.code.directives.HotPath;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.suites.CountedSuites;
@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Finds the hot methods of a comparison: those that the user has named, and those marked at either commit. */
-final class HotMarks {
+final class HotMethodSelection {
     private final WorkingCopy repository;
     private final Commit now;
     private final HotMethodFinder finder;
@@ -33,7 +33,7 @@ final class HotMarks {
      * @param names such as {@code Decoder#decode}
      * @throws LimitException if one of them matches no method
      */
-    HotMarks(WorkingCopy repository, Commit now, CountedSuites built, List<String> names)
+    HotMethodSelection(WorkingCopy repository, Commit now, CountedSuites built, List<String> names)
             throws LaunchException, LimitException, InterruptedException {
         this.repository = repository;
         this.now = now;
@@ -57,18 +57,24 @@ final class HotMarks {
                         .anyMatch(file -> parts.contains(file.replaceAll(".*/|\\.\\w+$", "")));
     }
 
-    /** Adds the marks of both commits, and warns of today's marks of any kind that have no effect. */
+    /** Adds the directives of both commits, and warns of today's directives of any kind that have no effect. */
     List<HotPath> withThoseOf(Commit base, SavedSuites before, Edits edits, Consumer<String> notes)
             throws LaunchException, InterruptedException {
-        Marks today = marksAt(repository, now);
+        Directives today = directivesAt(repository, now);
         List<String> changed = repository.changedFiles(base.hash(), now.hash());
         finder.add(today, path -> !changed.contains(path) && (skippedModules || !path.startsWith(repository.prefix())));
         noteOn(today).ifPresent(notes);
-        List<HotMark> marks = HotMark.in(repository.filesMatching(base.hash(), Mark.CLUE, Mark.EXTENSIONS));
+        List<HotDirective> directives =
+                HotDirective.in(repository.filesMatching(base.hash(), Directive.CLUE, Directive.EXTENSIONS));
         Map<MethodKey, MethodKey> successors = edits.currentKeys(
-                marks.isEmpty() ? Set.of() : Set.copyOf(before.methodCosts().methods()));
-        for (HotMark mark : marks) {
-            finder.addEarlier(mark, repository.contentOf(now.hash(), mark.mark().path()), successors);
+                directives.isEmpty()
+                        ? Set.of()
+                        : Set.copyOf(before.methodCosts().methods()));
+        for (HotDirective directive : directives) {
+            finder.addEarlier(
+                    directive,
+                    repository.contentOf(now.hash(), directive.directive().path()),
+                    successors);
         }
         finder.warnings().forEach(notes);
         return finder.paths();
@@ -76,29 +82,32 @@ final class HotMarks {
 
     /** Whether a commit marks any method as hot. */
     static boolean areIn(WorkingCopy repository, Commit commit) throws LaunchException, InterruptedException {
-        return !HotMark.in(repository.filesMatching(commit.hash(), Mark.CLUE, Mark.EXTENSIONS))
+        return !HotDirective.in(repository.filesMatching(commit.hash(), Directive.CLUE, Directive.EXTENSIONS))
                 .isEmpty();
     }
 
-    /** The warnings on a commit's marks if no ordinary tests are compared. */
+    /** The warnings on a commit's directives if no ordinary tests are compared. */
     static Optional<String> noteWithoutTests(WorkingCopy repository, Commit now)
             throws LaunchException, InterruptedException {
-        Marks marks = marksAt(repository, now);
-        marks.open(Mark.Kind.HOT)
-                .forEach(mark -> marks.reject(
-                        mark, "Hot methods are checked in ordinary tests, but none were compared. Add --tests."));
-        return noteOn(marks);
+        Directives directives = directivesAt(repository, now);
+        directives
+                .open(Directive.Kind.HOT)
+                .forEach(directive -> directives.reject(
+                        directive, "Hot methods are checked in ordinary tests, but none were compared. Add --tests."));
+        return noteOn(directives);
     }
 
     /** The warnings share a note, because a report has room for only a few. */
-    private static Optional<String> noteOn(Marks marks) {
-        return marks.warnings().stream().reduce((first, second) -> first + " " + second);
+    private static Optional<String> noteOn(Directives directives) {
+        return directives.warnings().stream().reduce((first, second) -> first + " " + second);
     }
 
     /** Only changed lines get advice here, so a silencing comment that is not needed may still be right. */
-    private static Marks marksAt(WorkingCopy repository, Commit commit) throws LaunchException, InterruptedException {
-        Marks marks = new Marks(repository.filesMatching(commit.hash(), Mark.CLUE, Mark.EXTENSIONS));
-        marks.acceptWellPlacedSilencers();
-        return marks;
+    private static Directives directivesAt(WorkingCopy repository, Commit commit)
+            throws LaunchException, InterruptedException {
+        Directives directives =
+                new Directives(repository.filesMatching(commit.hash(), Directive.CLUE, Directive.EXTENSIONS));
+        directives.acceptWellPlacedSilencers();
+        return directives;
     }
 }

@@ -1,4 +1,4 @@
-package dev.postage.report.code.marks;
+package dev.postage.report.code.directives;
 
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.code.classes.MainCode;
@@ -22,13 +22,13 @@ import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Finds the methods of the main code that marks and names make hot. Not thread-safe. */
+/** Finds the methods of the main code that directives and names make hot. Not thread-safe. */
 public final class HotMethodFinder {
     private final List<CompiledClass> classes;
     private final MainCode code;
     private final Set<MainCode.Method> marked = new LinkedHashSet<>();
     private final Set<MainCode.Method> named = new LinkedHashSet<>();
-    private final List<HotMark> marks = new ArrayList<>();
+    private final List<HotDirective> directives = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
     public HotMethodFinder(List<CompiledClass> classes) {
@@ -37,19 +37,19 @@ public final class HotMethodFinder {
     }
 
     /**
-     * Adds the hot marks in today's sources, and accepts those that belong to a method.
+     * Adds the hot directives in today's sources, and accepts those that belong to a method.
      *
      * @param skipped whether the build had no need to compile the file at a path
      */
-    public void add(Marks all, Predicate<String> skipped) {
-        for (Mark each : all.open(Mark.Kind.HOT)) {
-            HotMark mark = new HotMark(each);
-            marks.add(mark);
-            List<MainCode.Method> methods = methodsAt(mark);
+    public void add(Directives all, Predicate<String> skipped) {
+        for (Directive each : all.open(Directive.Kind.HOT)) {
+            HotDirective directive = new HotDirective(each);
+            directives.add(directive);
+            List<MainCode.Method> methods = methodsAt(directive);
             marked.addAll(methods);
-            boolean unbuilt = mark.declaration().isPresent()
+            boolean unbuilt = directive.declaration().isPresent()
                     && !each.path().matches("(.*/)?src/\\w*[Tt]est.*")
-                    && classes.stream().noneMatch(mark::isSourceOf);
+                    && classes.stream().noneMatch(directive::isSourceOf);
             if (!methods.isEmpty() || (unbuilt && skipped.test(each.path()))) {
                 all.accept(each);
             } else if (unbuilt) {
@@ -60,54 +60,56 @@ public final class HotMethodFinder {
     }
 
     /**
-     * Adds a mark of the base, after today's.
+     * Adds a directive of the base, after today's.
      *
      * @param today the text that its file has now
      * @param successors today's keys of the methods that the base ran
      */
-    public void addEarlier(HotMark mark, String today, Map<MethodKey, MethodKey> successors) {
-        Optional<HotMark.Declaration> declared = mark.declaration();
+    public void addEarlier(HotDirective directive, String today, Map<MethodKey, MethodKey> successors) {
+        Optional<HotDirective.Declaration> declared = directive.declaration();
         if (declared.isEmpty()
-                || namesakes(mark).anyMatch(other -> other.declaration().equals(declared))) {
+                || namesakes(directive).anyMatch(other -> other.declaration().equals(declared))) {
             return;
         }
-        String text = Mark.normalised(today);
-        List<MainCode.Method> same = mark.movedTo(text).map(this::methodsAt).orElse(List.of());
-        List<MainCode.Method> methods = same.isEmpty() ? successorsOf(mark, successors) : same;
+        String text = Directive.normalised(today);
+        List<MainCode.Method> same =
+                directive.movedTo(text).map(this::methodsAt).orElse(List.of());
+        List<MainCode.Method> methods = same.isEmpty() ? successorsOf(directive, successors) : same;
         marked.addAll(methods);
         if (methods.isEmpty()
-                && !text.equals(mark.mark().source())
-                && namesakes(mark).findAny().isEmpty()) {
-            warnings.add("The hot method at " + mark.mark().place()
+                && !text.equals(directive.directive().source())
+                && namesakes(directive).findAny().isEmpty()) {
+            warnings.add("The hot method at " + directive.directive().place()
                     + " of the base is gone. If another has taken its place," + " mark that with postage:hot.");
         }
     }
 
-    /** Today's marks on methods of the same name, in the same class. */
-    private Stream<HotMark> namesakes(HotMark mark) {
-        return marks.stream()
-                .filter(other -> other.mark().path().equals(mark.mark().path()))
-                .filter(other -> nameOf(other).equals(nameOf(mark))
+    /** Today's directives on methods of the same name, in the same class. */
+    private Stream<HotDirective> namesakes(HotDirective directive) {
+        return directives.stream()
+                .filter(other ->
+                        other.directive().path().equals(directive.directive().path()))
+                .filter(other -> nameOf(other).equals(nameOf(directive))
                         && other.declaration()
-                                .map(HotMark.Declaration::types)
-                                .equals(mark.declaration().map(HotMark.Declaration::types)));
+                                .map(HotDirective.Declaration::types)
+                                .equals(directive.declaration().map(HotDirective.Declaration::types)));
     }
 
-    /** Its declaration has changed, so an overload is only spared if today's marks tell them apart. */
-    private List<MainCode.Method> successorsOf(HotMark mark, Map<MethodKey, MethodKey> successors) {
-        if (namesakes(mark).findAny().isPresent()) {
+    /** Its declaration has changed, so an overload is only spared if today's directives tell them apart. */
+    private List<MainCode.Method> successorsOf(HotDirective directive, Map<MethodKey, MethodKey> successors) {
+        if (namesakes(directive).findAny().isPresent()) {
             return List.of();
         }
-        String topLevel = mark.mark().fileName().replaceFirst("\\.\\w+$", "");
+        String topLevel = directive.directive().fileName().replaceFirst("\\.\\w+$", "");
         Stream<MainCode.Method> renamed = successors.keySet().stream()
-                .filter(old -> hasName(old.name(), nameOf(mark))
+                .filter(old -> hasName(old.name(), nameOf(directive))
                         && SourceNames.withoutPackage(old.className()).matches(Pattern.quote(topLevel) + "(Kt|\\$.*)?")
-                        && mark.isInPackage(old.className()))
+                        && directive.isInPackage(old.className()))
                 .map(successors::get)
                 .flatMap(
                         key -> methodsIn(type -> SourceNames.stable(type.name()).equals(key.className()))
                                 .filter(method -> method.key().equals(key)));
-        return Stream.concat(renamed, named(mark)).toList();
+        return Stream.concat(renamed, named(directive)).toList();
     }
 
     /**
@@ -154,17 +156,19 @@ public final class HotMethodFinder {
     }
 
     /** Overloads are told apart by their lines. A method without code has none, but stands for its implementations. */
-    private List<MainCode.Method> methodsAt(HotMark mark) {
-        if (mark.declaration().filter(HotMark.Declaration::hasBody).isEmpty()) {
-            return likeliest(mark, named(mark).filter(MainCode.Method::isAbstract))
+    private List<MainCode.Method> methodsAt(HotDirective directive) {
+        if (directive.declaration().filter(HotDirective.Declaration::hasBody).isEmpty()) {
+            return likeliest(directive, named(directive).filter(MainCode.Method::isAbstract))
                     .flatMap(this::withCode)
                     .toList();
         }
-        if (named(mark).allMatch(method -> method.firstLineFrom(0).isEmpty())) {
-            return likeliest(mark, named(mark)).flatMap(this::withCode).toList();
+        if (named(directive).allMatch(method -> method.firstLineFrom(0).isEmpty())) {
+            return likeliest(directive, named(directive))
+                    .flatMap(this::withCode)
+                    .toList();
         }
-        int line = mark.mark().line();
-        return named(mark)
+        int line = directive.directive().line();
+        return named(directive)
                 .filter(method -> method.firstLineFrom(line).isPresent())
                 // Kotlin names a local function after the one around it
                 .min(Comparator.comparing((MainCode.Method method) -> method.isLocalFunction())
@@ -177,16 +181,16 @@ public final class HotMethodFinder {
      * Tells namesakes without line numbers apart by their class and parameters. A trait that none of them has is
      * ignored, because compilers add parameters and erase types.
      */
-    private static Stream<MainCode.Method> likeliest(HotMark mark, Stream<MainCode.Method> namesakes) {
+    private static Stream<MainCode.Method> likeliest(HotDirective directive, Stream<MainCode.Method> namesakes) {
         List<MainCode.Method> left = namesakes.toList();
         for (Predicate<MainCode.Method> trait :
-                mark.declaration().map(HotMethodFinder::traitsOf).orElse(List.of())) {
+                directive.declaration().map(HotMethodFinder::traitsOf).orElse(List.of())) {
             left = left.stream().anyMatch(trait) ? left.stream().filter(trait).toList() : left;
         }
         return left.stream();
     }
 
-    private static List<Predicate<MainCode.Method>> traitsOf(HotMark.Declaration declared) {
+    private static List<Predicate<MainCode.Method>> traitsOf(HotDirective.Declaration declared) {
         return List.of(
                 method -> ("/" + method.type().name).endsWith("/" + String.join("$", declared.types())),
                 method -> Type.getArgumentCount(method.node().desc) == declared.parameters(),
@@ -196,13 +200,13 @@ public final class HotMethodFinder {
                         .transform(declared.signature().replace("...", "[]")::matches));
     }
 
-    private Stream<MainCode.Method> named(HotMark mark) {
-        String name = nameOf(mark);
-        return methodsIn(mark::isSourceOf).filter(method -> hasName(method.node().name, name));
+    private Stream<MainCode.Method> named(HotDirective directive) {
+        String name = nameOf(directive);
+        return methodsIn(directive::isSourceOf).filter(method -> hasName(method.node().name, name));
     }
 
-    private static String nameOf(HotMark mark) {
-        return mark.declaration().map(HotMark.Declaration::name).orElse("");
+    private static String nameOf(HotDirective directive) {
+        return directive.declaration().map(HotDirective.Declaration::name).orElse("");
     }
 
     /** Kotlin adds its module to the name of an internal function, and a hash if it takes a value class. */

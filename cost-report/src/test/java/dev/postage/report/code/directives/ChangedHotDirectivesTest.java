@@ -1,4 +1,4 @@
-package dev.postage.report.code.marks;
+package dev.postage.report.code.directives;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which methods stay hot when a change edits, moves or deletes what the base has marked. */
-final class ChangedHotMarksTest {
+final class ChangedHotDirectivesTest {
     private static final String PATH = "src/main/java/shop/Decoder.java";
 
     @TempDir
@@ -62,22 +62,22 @@ final class ChangedHotMarksTest {
     void saysNothingAboutAModuleThatNeededNoBuild() {
         String source = sourceOf("HOT void read(int a) {}");
         HotMethodFinder finder = new HotMethodFinder(List.of());
-        Marks marks = new Marks(Map.of(PATH, source));
-        finder.add(marks, PATH::equals);
-        HotMark.in(Map.of(PATH, source)).forEach(mark -> finder.addEarlier(mark, source, Map.of()));
+        Directives directives = new Directives(Map.of(PATH, source));
+        finder.add(directives, PATH::equals);
+        HotDirective.in(Map.of(PATH, source)).forEach(directive -> finder.addEarlier(directive, source, Map.of()));
 
         assertThat(finder.warnings()).isEmpty();
-        assertThat(marks.warnings()).isEmpty();
+        assertThat(directives.warnings()).isEmpty();
         assertThat(finder.hasClassOf("Decoder#read")).isFalse();
     }
 
     @Test
     void warnsOfAMarkInTheTestsOrInAFileThatTheBuildLeavesOut() {
         String source = sourceOf("HOT void read(int a) {}");
-        Marks marks = new Marks(Map.of("src/test/java/shop/Fake.java", source, PATH, source));
-        new HotMethodFinder(List.of()).add(marks, path -> path.contains("test"));
+        Directives directives = new Directives(Map.of("src/test/java/shop/Fake.java", source, PATH, source));
+        new HotMethodFinder(List.of()).add(directives, path -> path.contains("test"));
 
-        assertThat(marks.warnings())
+        assertThat(directives.warnings())
                 .satisfiesExactlyInAnyOrder(
                         test -> assertThat(test).contains("Fake.java:2", "a method of the main code"),
                         main -> assertThat(main).contains("Decoder.java:2", "compiled no main code"));
@@ -88,8 +88,9 @@ final class ChangedHotMarksTest {
         HotMethodFinder finder = new HotMethodFinder(Sources.classFiles(folder, "Decoder", today, "-g").stream()
                 .flatMap(bytes -> CompiledClass.of(bytes, false).stream())
                 .toList());
-        finder.add(new Marks(Map.of(PATH, today)), path -> false);
-        HotMark.in(Map.of(PATH, sourceOf(before))).forEach(mark -> finder.addEarlier(mark, today, Map.of()));
+        finder.add(new Directives(Map.of(PATH, today)), path -> false);
+        HotDirective.in(Map.of(PATH, sourceOf(before)))
+                .forEach(directive -> finder.addEarlier(directive, today, Map.of()));
         return finder;
     }
 

@@ -19,7 +19,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /** The classes have the names, order and line numbers that ajc 1.9.21 generates. */
-final class WovenMethodsTest {
+final class AspectJMethodsTest {
     private static final String RULES = "shop/Rules";
     private static final int ASPECT_LINE = 77;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("each-jdk")
 @Tag("ci")
-class ApartIT {
+class SeparateCountsIT {
     private static final String PROGRAM = "dev.postage.agent.programs.ApartProgram";
 
     private static List<String> alone;

@@ -1,2 +1,0 @@
-/** Reads the marks in source files, and finds the methods that they make hot. */
-package dev.postage.report.code.marks;
