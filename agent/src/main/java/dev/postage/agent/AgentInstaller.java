@@ -292,7 +292,7 @@ final class AgentInstaller {
             options.metrics().get(i).start();
         }
         PostageThreads.warmUp();
-        // initialising these at a checkpoint would use up the program's hash codes
+        // initialising these at a mark would use up the program's hash codes
         Class.forName(TaskWait.class.getName());
         if (PostageInside.watchesOthers) {
             Class.forName(Thread.State.class.getName());

@@ -204,7 +204,7 @@ public final class PostageDeliveries {
                     first();
                 }
                 PostagePathBudget.delivered(0);
-                checkpoint(1, 1);
+                mark(1, 1);
             }
         }
     }
@@ -233,9 +233,9 @@ public final class PostageDeliveries {
                 PostageClock.firstDelivered();
             }
             if (delivery >= expected || isPowerOfTen(delivery)) {
-                checkpoint(2, delivery);
+                mark(2, delivery);
             }
-            // after the checkpoint, which waits for the work that the last warm-up message has handed over
+            // after the mark, which waits for the work that the last warm-up message has handed over
             PostagePathBudget.delivered(delivery);
         }
     }
@@ -249,11 +249,11 @@ public final class PostageDeliveries {
         return rest == 1;
     }
 
-    private static void checkpoint(int kind, long delivery) {
+    private static void mark(int kind, long delivery) {
         if (PostageThreads.hooks != null && takesSnapshots) {
             PostageThread state = PostageThreads.mute();
             try {
-                PostageThreads.hooks.checkpoint(kind, delivery);
+                PostageThreads.hooks.mark(kind, delivery);
             } finally {
                 PostageThreads.unmute(state);
             }

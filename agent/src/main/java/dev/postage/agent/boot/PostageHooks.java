@@ -21,7 +21,7 @@ public abstract class PostageHooks {
      * @param kind 1 before the first delivery, 2 after a delivery
      * @param delivery the delivery, from 1
      */
-    protected abstract void checkpoint(int kind, long delivery);
+    protected abstract void mark(int kind, long delivery);
 
     /** Takes the first or the last snapshot of {@link PostageLoopFinder}, after this iteration. */
     protected abstract void snapshotIteration(boolean first, long iteration);

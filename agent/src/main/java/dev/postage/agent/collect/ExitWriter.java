@@ -15,11 +15,11 @@ import dev.postage.agent.collect.process.StackOverflows;
 import dev.postage.agent.collect.snapshot.CounterSnapshot;
 import dev.postage.agent.collect.snapshot.SnapshotRecorder;
 import dev.postage.agent.collect.snapshot.ThreadSnapshot;
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.LiveMemory;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
@@ -144,7 +144,7 @@ public final class ExitWriter implements Runnable {
                 coverage.coverage(),
                 List.of(),
                 List.of(),
-                List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of())),
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
                 List.of(),
                 List.of(),
                 invocations.counts(),

@@ -24,8 +24,8 @@ import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.collect.totals.InvocationDetails;
 import dev.postage.agent.collect.totals.SheetPool;
 import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.ServiceCounts;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.counts.UncountedCode;
 import dev.postage.agent.library.Libraries;
 import dev.postage.agent.sites.SiteRegistry;
@@ -93,10 +93,10 @@ public final class InvocationCosts {
     }
 
     /** Gives requests a moment to end before the counters are read. */
-    public void awaitIdle(boolean atCheckpoint) {
+    public void awaitIdle(boolean atMark) {
         TaskWait.await();
         if (requests.isPresent()) {
-            requests.get().awaitIdle(atCheckpoint);
+            requests.get().awaitIdle(atMark);
         }
     }
 
@@ -319,7 +319,7 @@ public final class InvocationCosts {
      * @param counts sorted by name
      * @param code empty if there is no row
      */
-    record Result(List<TestCounts> counts, Optional<CodeCounts> code, Optional<ServiceCounts> service) {}
+    record Result(List<PointCounts> counts, Optional<CodeCounts> code, Optional<ServiceCounts> service) {}
 
     /** @param running whether the JVM goes on */
     Result result(boolean running) {
@@ -328,7 +328,7 @@ public final class InvocationCosts {
         }
         long nowMs = System.currentTimeMillis();
         List<ServiceCounts.Row> rows = new ArrayList<>();
-        List<TestCounts> counts = new ArrayList<>();
+        List<PointCounts> counts = new ArrayList<>();
         CodeCountsBuilder code = new CodeCountsBuilder(registry, origins, sums.methods);
         for (InvocationStatistics statistics : rowRegistry.all()) {
             statistics.addTo(counts, rows, code);

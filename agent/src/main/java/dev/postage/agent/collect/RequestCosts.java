@@ -192,7 +192,7 @@ public final class RequestCosts {
 
     private void charge(PostageThread state, PostageSlice slice, TrackedRequest request, boolean thrown) {
         boolean inTest = outermost(slice).around != null;
-        // the checkpoints of deliveries compare real threads, and a program with a guessed handler may be no service at
+        // the marks of deliveries compare real threads, and a program with a guessed handler may be no service at
         // all
         boolean staysOnThread = inTest
                 || (!rowsAsThreads
@@ -252,15 +252,15 @@ public final class RequestCosts {
     /**
      * Waits until no other thread has worked for a request for a moment, because a server sends its response before it is done.
      *
-     * @param atCheckpoint whether this is for the checkpoint of a delivery, which can wait for two seconds, rather than for the exit
+     * @param atMark whether this is for the mark of a delivery, which can wait for two seconds, rather than for the exit
      */
-    void awaitIdle(boolean atCheckpoint) {
-        if (atCheckpoint && !rowsAsThreads) {
+    void awaitIdle(boolean atMark) {
+        if (atMark && !rowsAsThreads) {
             return;
         }
-        long deadline = System.nanoTime() + (atCheckpoint ? LONGEST_WAIT_NS : LONGEST_WAIT_NS / 10);
+        long deadline = System.nanoTime() + (atMark ? LONGEST_WAIT_NS : LONGEST_WAIT_NS / 10);
         try {
-            while ((busyThreads() > 0 || sliceEnded || (!atCheckpoint && tests.anyOpen()))
+            while ((busyThreads() > 0 || sliceEnded || (!atMark && tests.anyOpen()))
                     && System.nanoTime() - deadline < 0) {
                 sliceEnded = false;
                 Thread.sleep(QUIET_MS);

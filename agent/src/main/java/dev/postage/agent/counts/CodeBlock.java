@@ -20,7 +20,7 @@ final class CodeBlock {
         for (CodeCounts.Unit unit : code.units()) {
             write(unit, payload);
         }
-        for (CodeCounts.Details details : code.tests()) {
+        for (CodeCounts.Point details : code.points()) {
             write(details, payload);
         }
     }
@@ -38,7 +38,7 @@ final class CodeBlock {
         }
     }
 
-    static void write(CodeCounts.Details details, BlockOutput payload) {
+    static void write(CodeCounts.Point details, BlockOutput payload) {
         write(details.firstOneTime(), payload);
         write(details.laterOneTime(), payload);
         write(details.uses(), payload);
@@ -56,7 +56,7 @@ final class CodeBlock {
         }
     }
 
-    private static void write(TestCounts.Cost cost, BlockOutput payload) {
+    private static void write(PointCounts.Cost cost, BlockOutput payload) {
         payload.number(cost.instructions());
         payload.number(cost.blocks());
         payload.number(cost.bytes());
@@ -72,15 +72,15 @@ final class CodeBlock {
         for (int left = payload.count("methods and libraries", 3); left > 0; left--) {
             units.add(unit(payload));
         }
-        List<CodeCounts.Details> details = new ArrayList<>();
+        List<CodeCounts.Point> details = new ArrayList<>();
         for (int left = testCount; left > 0; left--) {
             details.add(details(payload, units.size()));
         }
         return new CodeCounts(files, units, details);
     }
 
-    static CodeCounts.Details details(BlockInput payload, int units) throws CountsFormatException {
-        return new CodeCounts.Details(
+    static CodeCounts.Point details(BlockInput payload, int units) throws CountsFormatException {
+        return new CodeCounts.Point(
                 cost(payload),
                 cost(payload),
                 uses(payload, units),
@@ -107,8 +107,8 @@ final class CodeBlock {
         return uses;
     }
 
-    private static TestCounts.Cost cost(BlockInput payload) throws CountsFormatException {
-        return new TestCounts.Cost(payload.number("instructions"), payload.number("blocks"), payload.number("bytes"));
+    private static PointCounts.Cost cost(BlockInput payload) throws CountsFormatException {
+        return new PointCounts.Cost(payload.number("instructions"), payload.number("blocks"), payload.number("bytes"));
     }
 
     static int below(long limit, BlockInput payload, String what) throws CountsFormatException {

@@ -11,31 +11,31 @@ import java.util.Optional;
  *
  * @param classFiles the project's classes that were loaded, each with all classes nested in its top-level class
  * @param units the project's methods and the libraries that a test or listener ran
- * @param tests one element for each of {@link RawCounts#tests()}, in the same order
+ * @param points one element for each of {@link RawCounts#points()}, in the same order
  * @param resources the project's main resources; empty if they were not recorded
  * @param production empty unless the agent has kept scaffolding apart
  */
 public record CodeCounts(
         List<ClassFile> classFiles,
         List<Unit> units,
-        List<Details> tests,
+        List<Point> points,
         Optional<List<OwnResource>> resources,
         Optional<ProductionCounts> production) {
 
     public CodeCounts {
         classFiles = List.copyOf(classFiles);
         units = List.copyOf(units);
-        tests = List.copyOf(tests);
+        points = List.copyOf(points);
     }
 
     /** Code whose resources are unknown. */
-    public CodeCounts(List<ClassFile> classFiles, List<Unit> units, List<Details> tests) {
-        this(classFiles, units, tests, Optional.empty(), Optional.empty());
+    public CodeCounts(List<ClassFile> classFiles, List<Unit> units, List<Point> points) {
+        this(classFiles, units, points, Optional.empty(), Optional.empty());
     }
 
     /** The same code with these resources. */
     public CodeCounts withResources(Optional<List<OwnResource>> found) {
-        return new CodeCounts(classFiles, units, tests, found, production);
+        return new CodeCounts(classFiles, units, points, found, production);
     }
 
     /**
@@ -81,23 +81,23 @@ public record CodeCounts(
      * @param handedOver empty unless it is a test whose work was followed to other threads
      * @param inclusive empty without the agent's option {@code methods}
      */
-    public record Details(
-            TestCounts.Cost firstOneTime,
-            TestCounts.Cost laterOneTime,
+    public record Point(
+            PointCounts.Cost firstOneTime,
+            PointCounts.Cost laterOneTime,
             List<Use> uses,
             int arguments,
             String problem,
             Optional<HandedOver> handedOver,
             List<InclusiveCost> inclusive) {
-        public Details {
+        public Point {
             arguments &= 0xFF;
             uses = List.copyOf(uses);
         }
 
         /** Details without the work of other threads. */
-        public Details(
-                TestCounts.Cost firstOneTime,
-                TestCounts.Cost laterOneTime,
+        public Point(
+                PointCounts.Cost firstOneTime,
+                PointCounts.Cost laterOneTime,
                 List<Use> uses,
                 int arguments,
                 String problem) {
@@ -105,18 +105,18 @@ public record CodeCounts(
         }
 
         /** The same details with this work of other threads. */
-        public Details with(Optional<HandedOver> work) {
-            return new Details(firstOneTime, laterOneTime, uses, arguments, problem, work, inclusive);
+        public Point with(Optional<HandedOver> work) {
+            return new Point(firstOneTime, laterOneTime, uses, arguments, problem, work, inclusive);
         }
 
         /** The same details with these costs of methods. */
-        public Details with(List<InclusiveCost> costs) {
-            return new Details(firstOneTime, laterOneTime, uses, arguments, problem, handedOver, costs);
+        public Point with(List<InclusiveCost> costs) {
+            return new Point(firstOneTime, laterOneTime, uses, arguments, problem, handedOver, costs);
         }
     }
 
     /**
-     * The work that a test has handed to other threads, which its {@link TestCounts} and its other details leave out.
+     * The work that a test has handed to other threads, which its {@link PointCounts} and its other details leave out.
      *
      * @param first that of its first run, with one-time work
      * @param later the same for all later runs together
@@ -126,14 +126,14 @@ public record CodeCounts(
      * @param unfinished whether a failed run was still at work when the JVM exited, which makes the costs lower bounds
      */
     public record HandedOver(
-            TestCounts.Cost first,
-            TestCounts.Cost later,
-            TestCounts.Cost lowest,
-            TestCounts.Cost highest,
-            Details details,
+            PointCounts.Cost first,
+            PointCounts.Cost later,
+            PointCounts.Cost lowest,
+            PointCounts.Cost highest,
+            Point details,
             boolean unfinished) {
 
-        HandedOver with(Details other) {
+        HandedOver with(Point other) {
             return new HandedOver(first, later, lowest, highest, other, unfinished);
         }
     }

@@ -22,7 +22,7 @@ package dev.postage.agent.counts;
  *   4     methods      count, then count x (class, name text, descriptor text);
  *                      class is varint 0 for "the class of the method before", else varint 1 and the class name text
  *   5     types        count, then count x name text
- *   6     snapshot     checkpoint code (1 octet), delivery number, count, then count x thread; one block for each snapshot
+ *   6     snapshot     mark code (1 octet), delivery number, count, then count x thread; one block for each snapshot
  *   7     call paths   thread name text, count, then count x (caller step, method, instructions, blocks, bytes); one block
  *                      for each name, and none where counts were not kept by path
  *   8     deliverers   count, then count x thread name text; none where no thread entered a delivery point
@@ -34,7 +34,7 @@ package dev.postage.agent.counts;
  *   12    metrics      count, then count x (label text, problem text); left out if there is no extra metric
  *   13    extra counts count, then count x (row step, count, then count x (metric step, value)); comes after block 12 and belongs
  *                      to the last block 6, 7 or 9 before it; left out if all values are 0. The rows of a snapshot are the methods
- *                      of all its threads, those of call paths the three checkpoints of each path, those of tests the four costs of each
+ *                      of all its threads, those of call paths the three marks of each path, those of tests the four costs of each
  *   14    items        for each thread of the last snapshot before it: count, then count x (metric, name text, value); comes after
  *                      block 12, and is left out if no thread has any
  *   15    live memory  count, then count x (type name text, objects, bytes); then 0, or 1 and the blocks and bytes of direct memory;

@@ -71,7 +71,7 @@ public final class CountsWriter {
             file.extraCounts(counts.paths().get(i).extra(), metrics);
         }
         deliverers(counts.deliverers());
-        new TestCountsWriter(file).write(counts.tests(), metrics);
+        new TestCountsWriter(file).write(counts.points(), metrics);
         code(counts);
         service(counts);
         liveMemory(counts);

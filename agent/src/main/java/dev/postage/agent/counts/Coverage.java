@@ -39,7 +39,7 @@ public record Coverage(
         public static final String CLASS_GONE =
                 "the size of its instances could not be read at exit: the class is gone";
 
-        /** Whether this affects the totals of the JVM, but only those tests that {@link CodeCounts.Details#problem} names. */
+        /** Whether this affects the totals of the JVM, but only those tests that {@link CodeCounts.Point#problem} names. */
         public boolean isTransient() {
             return className.equals(STACK) || reason.equals(CLASS_GONE);
         }

@@ -30,11 +30,11 @@ final class ExtraCounts {
     }
 
     /** The rows of delivery points that have extra metrics, in order. */
-    static Map<Integer, List<MetricCount>> of(List<TestCounts> tests) {
+    static Map<Integer, List<MetricCount>> of(List<PointCounts> tests) {
         Map<Integer, List<MetricCount>> rows = new TreeMap<>();
         int row = 0;
-        for (TestCounts test : tests) {
-            for (TestCounts.Cost cost : List.of(test.first(), test.later(), test.lowest(), test.highest())) {
+        for (PointCounts test : tests) {
+            for (PointCounts.Cost cost : List.of(test.first(), test.later(), test.lowest(), test.highest())) {
                 put(rows, row++, cost.extra());
             }
         }
@@ -124,14 +124,14 @@ final class ExtraCounts {
             }
             threads.add(thread.with(methods, thread.items()));
         }
-        return new Snapshot(snapshot.checkpoint(), threads, snapshot.handovers());
+        return new Snapshot(snapshot.mark(), threads, snapshot.handovers());
     }
 
-    static List<TestCounts> addedTo(List<TestCounts> tests, Map<Integer, List<MetricCount>> rows) {
-        List<TestCounts> result = new ArrayList<>();
-        for (TestCounts test : tests) {
+    static List<PointCounts> addedTo(List<PointCounts> tests, Map<Integer, List<MetricCount>> rows) {
+        List<PointCounts> result = new ArrayList<>();
+        for (PointCounts test : tests) {
             int row = COSTS_PER_TEST * result.size();
-            result.add(new TestCounts(
+            result.add(new PointCounts(
                     test.className(),
                     test.method(),
                     test.runs(),
@@ -145,8 +145,8 @@ final class ExtraCounts {
         return result;
     }
 
-    private static TestCounts.Cost addedTo(TestCounts.Cost cost, Map<Integer, List<MetricCount>> rows, int row) {
-        return new TestCounts.Cost(
+    private static PointCounts.Cost addedTo(PointCounts.Cost cost, Map<Integer, List<MetricCount>> rows, int row) {
+        return new PointCounts.Cost(
                 cost.instructions(), cost.blocks(), cost.bytes(), rows.getOrDefault(row, List.of()), cost.items());
     }
 }

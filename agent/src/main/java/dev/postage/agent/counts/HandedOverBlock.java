@@ -13,7 +13,7 @@ final class HandedOverBlock {
     private HandedOverBlock() {}
 
     static boolean isNeeded(CodeCounts code) {
-        for (CodeCounts.Details details : code.tests()) {
+        for (CodeCounts.Point details : code.points()) {
             if (details.handedOver().isPresent()) {
                 return true;
             }
@@ -22,7 +22,7 @@ final class HandedOverBlock {
     }
 
     static void write(CodeCounts code, BlockOutput payload) {
-        for (CodeCounts.Details details : code.tests()) {
+        for (CodeCounts.Point details : code.points()) {
             if (details.handedOver().isPresent()) {
                 write(details.handedOver().get(), payload);
             } else {
@@ -42,8 +42,8 @@ final class HandedOverBlock {
 
     /** Adds the block to the code of a file with this many extra metrics. */
     static CodeCounts read(BlockInput payload, CodeCounts code, int metrics) throws CountsFormatException {
-        List<CodeCounts.Details> tests = new ArrayList<>();
-        for (CodeCounts.Details details : code.tests()) {
+        List<CodeCounts.Point> tests = new ArrayList<>();
+        for (CodeCounts.Point details : code.points()) {
             tests.add(details.with(work(payload, code.units().size(), metrics)));
         }
         return new CodeCounts(code.classFiles(), code.units(), tests);

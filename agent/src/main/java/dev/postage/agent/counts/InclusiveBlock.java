@@ -12,7 +12,7 @@ final class InclusiveBlock {
     private InclusiveBlock() {}
 
     static boolean isNeeded(CodeCounts code) {
-        for (CodeCounts.Details details : code.tests()) {
+        for (CodeCounts.Point details : code.points()) {
             if (!details.inclusive().isEmpty()
                     || (details.handedOver().isPresent()
                             && !details.handedOver().get().details().inclusive().isEmpty())) {
@@ -24,7 +24,7 @@ final class InclusiveBlock {
 
     static void write(CodeCounts code, BlockOutput payload) {
         Map<List<String>, Integer> names = new HashMap<>();
-        for (CodeCounts.Details details : code.tests()) {
+        for (CodeCounts.Point details : code.points()) {
             write(details.inclusive(), names, payload);
             if (details.handedOver().isPresent()) {
                 write(details.handedOver().get().details().inclusive(), names, payload);
@@ -60,14 +60,14 @@ final class InclusiveBlock {
     /** Adds the block to the code of a file. */
     static CodeCounts read(BlockInput payload, CodeCounts code) throws CountsFormatException {
         List<MethodName> names = new ArrayList<>();
-        List<CodeCounts.Details> tests = new ArrayList<>();
-        for (CodeCounts.Details details : code.tests()) {
+        List<CodeCounts.Point> tests = new ArrayList<>();
+        for (CodeCounts.Point details : code.points()) {
             tests.add(read(payload, details, names));
         }
         return new CodeCounts(code.classFiles(), code.units(), tests);
     }
 
-    private static CodeCounts.Details read(BlockInput payload, CodeCounts.Details details, List<MethodName> names)
+    private static CodeCounts.Point read(BlockInput payload, CodeCounts.Point details, List<MethodName> names)
             throws CountsFormatException {
         List<InclusiveCost> costs = costs(payload, names);
         Optional<CodeCounts.HandedOver> work = details.handedOver();

@@ -18,8 +18,8 @@ final class ItemCounts {
     }
 
     /** Whether any test has items. */
-    static boolean any(List<TestCounts> tests) {
-        for (TestCounts test : tests) {
+    static boolean any(List<PointCounts> tests) {
+        for (PointCounts test : tests) {
             if (!test.first().items().isEmpty() || !test.later().items().isEmpty()) {
                 return true;
             }
@@ -35,8 +35,8 @@ final class ItemCounts {
     }
 
     /** Writes the payload for tests. */
-    static void write(List<TestCounts> tests, BlockOutput payload) {
-        for (TestCounts test : tests) {
+    static void write(List<PointCounts> tests, BlockOutput payload) {
+        for (PointCounts test : tests) {
             writeList(test.first().items(), payload);
             writeList(test.later().items(), payload);
         }
@@ -57,14 +57,14 @@ final class ItemCounts {
         for (ThreadCounts thread : snapshot.threads()) {
             threads.add(thread.with(thread.methods(), readList(payload, metrics)));
         }
-        return new Snapshot(snapshot.checkpoint(), threads, snapshot.handovers());
+        return new Snapshot(snapshot.mark(), threads, snapshot.handovers());
     }
 
     /** Reads the payload, and returns the tests with their items. */
-    static List<TestCounts> addedTo(List<TestCounts> tests, BlockInput payload, int metrics)
+    static List<PointCounts> addedTo(List<PointCounts> tests, BlockInput payload, int metrics)
             throws CountsFormatException {
-        List<TestCounts> result = new ArrayList<>();
-        for (TestCounts test : tests) {
+        List<PointCounts> result = new ArrayList<>();
+        for (PointCounts test : tests) {
             result.add(test.withItems(readList(payload, metrics), readList(payload, metrics)));
         }
         return result;

@@ -9,12 +9,12 @@ final class OneTimeBlock {
     private OneTimeBlock() {}
 
     static void write(CodeCounts code, BlockOutput payload) {
-        for (CodeCounts.Details details : code.tests()) {
+        for (CodeCounts.Point details : code.points()) {
             write(details, payload);
         }
     }
 
-    static void write(CodeCounts.Details details, BlockOutput payload) {
+    static void write(CodeCounts.Point details, BlockOutput payload) {
         ServiceBlock.write(details.firstOneTime(), payload);
         ServiceBlock.write(details.laterOneTime(), payload);
         if (details.handedOver().isPresent()) {
@@ -24,22 +24,22 @@ final class OneTimeBlock {
 
     /** Adds the block to the code of a file with this many extra metrics. */
     static CodeCounts read(BlockInput payload, CodeCounts code, int metrics) throws CountsFormatException {
-        List<CodeCounts.Details> tests = new ArrayList<>();
-        for (CodeCounts.Details details : code.tests()) {
+        List<CodeCounts.Point> tests = new ArrayList<>();
+        for (CodeCounts.Point details : code.points()) {
             tests.add(read(payload, details, metrics));
         }
         return new CodeCounts(code.classFiles(), code.units(), tests);
     }
 
-    static CodeCounts.Details read(BlockInput payload, CodeCounts.Details details, int metrics)
+    static CodeCounts.Point read(BlockInput payload, CodeCounts.Point details, int metrics)
             throws CountsFormatException {
-        TestCounts.Cost first = ServiceBlock.cost(payload, metrics);
-        TestCounts.Cost later = ServiceBlock.cost(payload, metrics);
+        PointCounts.Cost first = ServiceBlock.cost(payload, metrics);
+        PointCounts.Cost later = ServiceBlock.cost(payload, metrics);
         Optional<CodeCounts.HandedOver> work = details.handedOver();
         if (work.isPresent()) {
             work = Optional.of(work.get().with(read(payload, work.get().details(), metrics)));
         }
-        return new CodeCounts.Details(
+        return new CodeCounts.Point(
                 first, later, details.uses(), details.arguments(), details.problem(), work, details.inclusive());
     }
 }

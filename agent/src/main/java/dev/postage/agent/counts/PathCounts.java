@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The call tree of all threads with one name. Each path has its counts at three checkpoints, {@link Checkpoint.Kind#FIRST_BEGIN},
- * {@link Checkpoint.Kind#LAST_END} and {@link Checkpoint.Kind#EXIT}, with zeros for a checkpoint that was never reached. A path comes
+ * The call tree of all threads with one name. Each path has its counts at three marks, {@link Mark.Kind#FIRST_BEGIN},
+ * {@link Mark.Kind#LAST_END} and {@link Mark.Kind#EXIT}, with zeros for a mark that was never reached. A path comes
  * after its caller's path. Immutable.
  */
 public final class PathCounts {
@@ -17,11 +17,11 @@ public final class PathCounts {
      */
     public static final int LIMIT_REACHED = -1;
 
-    /** How many numbers each path has: three counts at each of three checkpoints. */
+    /** How many numbers each path has: three counts at each of three marks. */
     public static final int NUMBERS = 9;
 
-    /** At how many checkpoints each path has counts. */
-    public static final int CHECKPOINTS = 3;
+    /** At how many marks each path has counts. */
+    public static final int MARKS = 3;
 
     private final String thread;
     private final int[] callers;
@@ -32,7 +32,7 @@ public final class PathCounts {
     /**
      * Paths with extra metrics.
      *
-     * @param extra by {@code CHECKPOINTS * path + checkpoint}, where the three checkpoints are numbered 0 to 2; without empty lists
+     * @param extra by {@code MARKS * path + mark}, where the three marks are numbered 0 to 2; without empty lists
      */
     public PathCounts(
             String thread, int[] callers, int[] methods, long[] numbers, Map<Integer, List<MetricCount>> extra) {
@@ -64,25 +64,24 @@ public final class PathCounts {
     }
 
     /**
-     * What the path's last method counted on this path up to the checkpoint, excluding the methods it called.
+     * What the path's last method counted on this path up to the mark, excluding the methods it called.
      *
-     * @throws IllegalArgumentException for {@link Checkpoint.Kind#DELIVERY_END}, at which call paths are not recorded
+     * @throws IllegalArgumentException for {@link Mark.Kind#DELIVERY_END}, at which call paths are not recorded
      */
-    public MethodCounts at(int path, Checkpoint.Kind checkpoint) {
-        int column = switch (checkpoint) {
+    public MethodCounts at(int path, Mark.Kind mark) {
+        int column = switch (mark) {
             case FIRST_BEGIN -> 0;
             case LAST_END -> 1;
             case EXIT -> 2;
-            case DELIVERY_END ->
-                throw new IllegalArgumentException("call paths are not recorded at checkpoint " + checkpoint);
+            case DELIVERY_END -> throw new IllegalArgumentException("call paths are not recorded at mark " + mark);
         };
         int first = NUMBERS * path + column;
         return new MethodCounts(
                 methods[path],
                 numbers[first],
-                numbers[first + CHECKPOINTS],
-                numbers[first + 2 * CHECKPOINTS],
-                extra.getOrDefault(CHECKPOINTS * path + column, List.of()));
+                numbers[first + MARKS],
+                numbers[first + 2 * MARKS],
+                extra.getOrDefault(MARKS * path + column, List.of()));
     }
 
     /** The extra metrics as the constructor takes them, sorted by key. */

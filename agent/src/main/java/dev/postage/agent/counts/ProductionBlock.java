@@ -21,12 +21,12 @@ final class ProductionBlock {
 
     static void write(ProductionCounts counts, BlockOutput payload) {
         Map<List<String>, Integer> names = new HashMap<>();
-        for (ProductionCounts.Scaffolding ofTest : counts.tests()) {
+        for (ProductionCounts.Scaffolding ofTest : counts.points()) {
             write(ofTest, payload);
         }
         payload.number(counts.setUps().size());
         for (ProductionCounts.SetUp setUp : counts.setUps()) {
-            TestCounts test = setUp.counts();
+            PointCounts test = setUp.counts();
             payload.text(test.className());
             payload.text(test.method().className());
             payload.name(test.method().name());
@@ -46,8 +46,8 @@ final class ProductionBlock {
         CodeBlock.write(work.uses(), payload);
     }
 
-    private static void write(BlockOutput payload, TestCounts.Cost... costs) {
-        for (TestCounts.Cost cost : costs) {
+    private static void write(BlockOutput payload, PointCounts.Cost... costs) {
+        for (PointCounts.Cost cost : costs) {
             ServiceBlock.write(cost, payload);
         }
     }
@@ -56,7 +56,7 @@ final class ProductionBlock {
     static CodeCounts read(BlockInput payload, CodeCounts code, int metrics) throws CountsFormatException {
         ProductionBlock block = new ProductionBlock(payload, code.units().size(), metrics);
         List<ProductionCounts.Scaffolding> tests = new ArrayList<>();
-        while (tests.size() < code.tests().size()) {
+        while (tests.size() < code.points().size()) {
             tests.add(block.scaffolding());
         }
         List<ProductionCounts.SetUp> setUps = new ArrayList<>();
@@ -64,7 +64,7 @@ final class ProductionBlock {
             setUps.add(block.setUp());
         }
         ProductionCounts counts = new ProductionCounts(tests, setUps, InclusiveBlock.costs(payload, block.names));
-        return new CodeCounts(code.classFiles(), code.units(), code.tests(), code.resources(), Optional.of(counts));
+        return new CodeCounts(code.classFiles(), code.units(), code.points(), code.resources(), Optional.of(counts));
     }
 
     private ProductionCounts.SetUp setUp() throws CountsFormatException {
@@ -72,7 +72,7 @@ final class ProductionBlock {
         MethodName method =
                 new MethodName(input.text("a class name"), input.text("a method name"), input.text("a descriptor"));
         return new ProductionCounts.SetUp(
-                new TestCounts(className, method, 1 + input.number("later runs"), 0, cost(), cost(), cost(), cost()),
+                new PointCounts(className, method, 1 + input.number("later runs"), 0, cost(), cost(), cost(), cost()),
                 OneTimeBlock.read(input, CodeBlock.details(input, units), metrics)
                         .with(InclusiveBlock.costs(input, names)),
                 scaffolding());
@@ -82,7 +82,7 @@ final class ProductionBlock {
         return new ProductionCounts.Scaffolding(cost(), cost(), cost(), cost(), CodeBlock.uses(input, units));
     }
 
-    private TestCounts.Cost cost() throws CountsFormatException {
+    private PointCounts.Cost cost() throws CountsFormatException {
         return ServiceBlock.cost(input, metrics);
     }
 }

@@ -13,10 +13,10 @@ import java.util.TreeMap;
  * @param coverage what was counted and what was not
  * @param methods names of counted methods; {@link MethodCounts#method()} is an index into this list
  * @param types binary names of allocated types; {@link TypeCounts#type()} is an index into this list
- * @param snapshots counters at each checkpoint in the order they were taken; the last one is always {@link Checkpoint.Kind#EXIT}
+ * @param snapshots counters at each mark in the order they were taken; the last one is always {@link Mark.Kind#EXIT}
  * @param paths the same counts by call path, for each name of a thread; empty unless call paths were recorded
  * @param deliverers names of the threads that entered the delivery point; empty in files of older agents
- * @param tests the cost of each test and delivery point; empty with {@code apart=off} and in files of older agents
+ * @param points the cost of each test and delivery point; empty with {@code apart=off} and in files of older agents
  * @param metrics the extra metrics that were requested, in that order; {@link MetricCount#metric()} is an index into this list
  * @param live what the program kept alive; empty unless the agent measured it ({@code retained=on})
  * @param mixes the instruction mix of each of the {@code methods}; empty in files of older agents
@@ -32,7 +32,7 @@ public record RawCounts(
         List<Snapshot> snapshots,
         List<PathCounts> paths,
         List<String> deliverers,
-        List<TestCounts> tests,
+        List<PointCounts> points,
         List<CountedMetric> metrics,
         Optional<LiveMemory> live,
         List<InstructionMix> mixes,
@@ -46,7 +46,7 @@ public record RawCounts(
         snapshots = List.copyOf(snapshots);
         paths = List.copyOf(paths);
         deliverers = List.copyOf(deliverers);
-        tests = List.copyOf(tests);
+        points = List.copyOf(points);
         metrics = List.copyOf(metrics);
         mixes = List.copyOf(mixes);
     }

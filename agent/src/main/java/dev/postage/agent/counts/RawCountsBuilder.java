@@ -16,7 +16,7 @@ final class RawCountsBuilder {
     private final List<Snapshot> snapshots = new ArrayList<>();
     private final List<PathCounts> paths = new ArrayList<>();
     private Optional<List<String>> deliverers = Optional.empty();
-    private Optional<List<TestCounts>> tests = Optional.empty();
+    private Optional<List<PointCounts>> tests = Optional.empty();
     private Optional<List<CountedMetric>> metrics = Optional.empty();
     private Optional<LiveMemory> live = Optional.empty();
     private Optional<List<InstructionMix>> mixes = Optional.empty();
@@ -89,8 +89,7 @@ final class RawCountsBuilder {
 
     /** @param end offset of the end block, for the errors */
     RawCounts build(int end) throws CountsFormatException {
-        if (snapshots.isEmpty()
-                || snapshots.get(snapshots.size() - 1).checkpoint().kind() != Checkpoint.Kind.EXIT) {
+        if (snapshots.isEmpty() || snapshots.get(snapshots.size() - 1).mark().kind() != Mark.Kind.EXIT) {
             throw new CountsFormatException(end, "the last snapshot is not the one taken at exit");
         }
         return new RawCounts(
@@ -151,7 +150,7 @@ final class RawCountsBuilder {
     private void handovers(BlockInput payload, int start) throws CountsFormatException {
         Snapshot last = removeLastSnapshot(start);
         Handovers handovers = new Handovers(payload.number("tasks"), payload.number("dispatches"));
-        snapshots.add(new Snapshot(last.checkpoint(), last.threads(), handovers));
+        snapshots.add(new Snapshot(last.mark(), last.threads(), handovers));
     }
 
     private void extraCounts(BlockInput payload, int start) throws CountsFormatException {
@@ -164,10 +163,10 @@ final class RawCountsBuilder {
             }
             case CountsFormat.PATHS -> {
                 PathCounts last = paths.remove(paths.size() - 1);
-                paths.add(last.withExtra(ExtraCounts.read(payload, PathCounts.CHECKPOINTS * last.size(), columns)));
+                paths.add(last.withExtra(ExtraCounts.read(payload, PathCounts.MARKS * last.size(), columns)));
             }
             case CountsFormat.TESTS -> {
-                List<TestCounts> all = tests.orElseThrow();
+                List<PointCounts> all = tests.orElseThrow();
                 int rows = ExtraCounts.COSTS_PER_TEST * all.size();
                 tests = Optional.of(ExtraCounts.addedTo(all, ExtraCounts.read(payload, rows, columns)));
             }
@@ -254,14 +253,14 @@ final class RawCountsBuilder {
         return before.get(before.size() - 1).className();
     }
 
-    private static List<TestCounts> tests(BlockInput payload) throws CountsFormatException {
+    private static List<PointCounts> tests(BlockInput payload) throws CountsFormatException {
         int count = payload.count("delivery points", 18);
-        List<TestCounts> tests = new ArrayList<>(count);
+        List<PointCounts> tests = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             String className = payload.text("the class of a delivery point");
             MethodName method = new MethodName(
                     payload.text("a class name"), payload.text("a method name"), payload.text("a descriptor"));
-            tests.add(new TestCounts(
+            tests.add(new PointCounts(
                     className,
                     method,
                     payload.number("the runs of a delivery point"),
@@ -274,14 +273,14 @@ final class RawCountsBuilder {
         return tests;
     }
 
-    private static void sourceNames(BlockInput payload, List<TestCounts> tests) throws CountsFormatException {
+    private static void sourceNames(BlockInput payload, List<PointCounts> tests) throws CountsFormatException {
         for (int i = 0; i < tests.size(); i++) {
             tests.set(i, tests.get(i).named(payload.text("a source name")));
         }
     }
 
-    private static TestCounts.Cost cost(BlockInput payload) throws CountsFormatException {
-        return new TestCounts.Cost(payload.number("instructions"), payload.number("blocks"), payload.number("bytes"));
+    private static PointCounts.Cost cost(BlockInput payload) throws CountsFormatException {
+        return new PointCounts.Cost(payload.number("instructions"), payload.number("blocks"), payload.number("bytes"));
     }
 
     private static List<String> texts(BlockInput payload, String all, String each) throws CountsFormatException {

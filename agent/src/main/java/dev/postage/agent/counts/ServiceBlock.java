@@ -29,7 +29,7 @@ final class ServiceBlock {
         }
     }
 
-    static void write(TestCounts.Cost cost, BlockOutput payload) {
+    static void write(PointCounts.Cost cost, BlockOutput payload) {
         payload.number(cost.instructions());
         payload.number(cost.blocks());
         payload.number(cost.bytes());
@@ -76,8 +76,8 @@ final class ServiceBlock {
         throw new CountsFormatException(start, "the file is damaged: a row has an unknown kind");
     }
 
-    static TestCounts.Cost cost(BlockInput payload, int metrics) throws CountsFormatException {
-        return new TestCounts.Cost(
+    static PointCounts.Cost cost(BlockInput payload, int metrics) throws CountsFormatException {
+        return new PointCounts.Cost(
                 payload.number("instructions"),
                 payload.number("blocks"),
                 payload.number("bytes"),

@@ -3,14 +3,14 @@ package dev.postage.agent.counts;
 import java.util.List;
 
 /**
- * What a JVM that has handled requests records besides its {@linkplain RawCounts#tests() tests}. The rows that are not nested and the
+ * What a JVM that has handled requests records besides its {@linkplain RawCounts#points() rows}. The rows that are not nested and the
  * background rows add up to the whole process.
  *
  * @param sinceMs when the first request began, in milliseconds since the epoch; in a difference, the time of the earlier snapshot
  * @param untilMs when the counters were read
  * @param running whether the JVM went on afterwards
  * @param busyThreads how many threads were working for a request at that moment
- * @param rows one element for each row, in the same order
+ * @param rows one element for each of {@link RawCounts#points()}, in the same order
  * @param background the work of no test or request, sorted by name
  */
 public record ServiceCounts(
@@ -53,23 +53,23 @@ public record ServiceCounts(
     }
 
     /**
-     * The details of one row. A row that is no method has an empty class name, and its source name is the name of the row.
+     * The details of one row. A row that is not a method has an empty class name, and its source name is its name.
      *
      * @param nested whether any of its runs also counts towards another row, as when a test calls a listener
      * @param firstHandedOver the part of its first run that came from other threads or later calls, without one-time work
      * @param laterHandedOver the same for all later runs together
      * @param continued whether this is a difference of two snapshots that both had the row. Its first run is then an empty
-     *     placeholder, which {@link TestCounts#runs()} includes, and its lowest and highest costs are only bounds
+     *     placeholder, which {@link PointCounts#runs()} includes, and its lowest and highest costs are only bounds
      */
     public record Row(
             Kind kind,
             boolean nested,
-            TestCounts.Cost firstHandedOver,
-            TestCounts.Cost laterHandedOver,
+            PointCounts.Cost firstHandedOver,
+            PointCounts.Cost laterHandedOver,
             boolean continued) {
 
         /** A row with all its runs. */
-        public Row(Kind kind, boolean nested, TestCounts.Cost firstHandedOver, TestCounts.Cost laterHandedOver) {
+        public Row(Kind kind, boolean nested, PointCounts.Cost firstHandedOver, PointCounts.Cost laterHandedOver) {
             this(kind, nested, firstHandedOver, laterHandedOver, false);
         }
     }
@@ -79,5 +79,5 @@ public record ServiceCounts(
      *
      * @param name that of the threads, with {@code *} in place of numbers; or {@link #STARTUP} or {@link #INCOMPLETE}
      */
-    public record Background(String name, TestCounts.Cost cost) {}
+    public record Background(String name, PointCounts.Cost cost) {}
 }

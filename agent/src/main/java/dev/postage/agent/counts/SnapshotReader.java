@@ -16,24 +16,24 @@ final class SnapshotReader {
     }
 
     Snapshot snapshot() throws CountsFormatException {
-        Checkpoint checkpoint = new Checkpoint(kind(), payload.number("the delivery of a checkpoint"));
+        Mark mark = new Mark(kind(), payload.number("the delivery of a mark"));
         int count = payload.count("threads", 7);
         List<ThreadCounts> threads = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             threads.add(thread());
         }
-        return new Snapshot(checkpoint, threads);
+        return new Snapshot(mark, threads);
     }
 
-    private Checkpoint.Kind kind() throws CountsFormatException {
+    private Mark.Kind kind() throws CountsFormatException {
         int start = payload.position();
-        int code = payload.octet("the kind of a checkpoint");
-        for (Checkpoint.Kind kind : Checkpoint.Kind.values()) {
+        int code = payload.octet("the kind of a mark");
+        for (Mark.Kind kind : Mark.Kind.values()) {
             if (kind.code() == code) {
                 return kind;
             }
         }
-        throw new CountsFormatException(start, "unknown kind of checkpoint " + code);
+        throw new CountsFormatException(start, "unknown kind of mark " + code);
     }
 
     private ThreadCounts thread() throws CountsFormatException {

@@ -21,8 +21,8 @@ final class SnapshotWriter {
     }
 
     private void snapshot(Snapshot snapshot) throws IOException {
-        payload.octet(snapshot.checkpoint().kind().code());
-        payload.number(snapshot.checkpoint().delivery());
+        payload.octet(snapshot.mark().kind().code());
+        payload.number(snapshot.mark().delivery());
         List<ThreadCounts> threads = snapshot.threads();
         payload.number(threads.size());
         for (int i = 0; i < threads.size(); i++) {

@@ -14,19 +14,19 @@ final class TestCountsWriter {
     }
 
     /** @param metrics how many extra metrics the file has */
-    void write(List<TestCounts> tests, int metrics) throws IOException {
+    void write(List<PointCounts> tests, int metrics) throws IOException {
         tests(tests);
         file.extraCounts(ExtraCounts.of(tests), metrics);
         items(tests);
     }
 
-    private void tests(List<TestCounts> tests) throws IOException {
+    private void tests(List<PointCounts> tests) throws IOException {
         if (tests.isEmpty()) {
             return;
         }
         payload.number(tests.size());
         for (int i = 0; i < tests.size(); i++) {
-            TestCounts test = tests.get(i);
+            PointCounts test = tests.get(i);
             payload.text(test.className());
             payload.text(test.method().className());
             payload.name(test.method().name());
@@ -42,14 +42,14 @@ final class TestCountsWriter {
         sourceNames(tests);
     }
 
-    private void items(List<TestCounts> tests) throws IOException {
+    private void items(List<PointCounts> tests) throws IOException {
         if (ItemCounts.any(tests)) {
             ItemCounts.write(tests, payload);
             file.block(CountsFormat.TEST_ITEMS);
         }
     }
 
-    private void sourceNames(List<TestCounts> tests) throws IOException {
+    private void sourceNames(List<PointCounts> tests) throws IOException {
         boolean renamed = false;
         for (int i = 0; i < tests.size(); i++) {
             renamed |= !tests.get(i).sourceName().equals(tests.get(i).method().name());
@@ -62,7 +62,7 @@ final class TestCountsWriter {
         }
     }
 
-    private void cost(TestCounts.Cost cost) {
+    private void cost(PointCounts.Cost cost) {
         payload.number(cost.instructions());
         payload.number(cost.blocks());
         payload.number(cost.bytes());

@@ -3,7 +3,7 @@ package dev.postage.agent.counts;
 import java.util.List;
 
 /**
- * One thread's counters at one checkpoint. Several threads may have the same name; threads that ended stay listed.
+ * One thread's counters at one mark. Several threads may have the same name; threads that ended stay listed.
  *
  * @param name the thread's name when it was last seen
  * @param instructions bytecode instructions, the sum over {@code methods}

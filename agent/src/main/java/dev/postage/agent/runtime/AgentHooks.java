@@ -91,10 +91,10 @@ public final class AgentHooks extends PostageHooks {
     }
 
     @Override
-    protected void checkpoint(int kind, long delivery) {
+    protected void mark(int kind, long delivery) {
         try {
             invocationCosts.awaitIdle(true);
-            recorder.checkpoint(kind, delivery);
+            recorder.mark(kind, delivery);
             if (kind == DELIVERY_END) {
                 memory.afterDelivery(delivery);
             }

@@ -31,7 +31,7 @@ final class CountsArbitraries {
     }
 
     private static Arbitrary<RawCounts> rawCounts(
-            List<MethodName> methods, List<String> types, List<CountedMetric> metrics, List<TestCounts> tests) {
+            List<MethodName> methods, List<String> types, List<CountedMetric> metrics, List<PointCounts> tests) {
         return Combinators.combine(
                         Arbitraries.maps(text(), text()).ofMaxSize(5),
                         Combinators.combine(amount(), text().list().ofMaxSize(3))
@@ -67,8 +67,8 @@ final class CountsArbitraries {
 
     private static Arbitrary<ServiceCounts> service(int testCount, int metrics) {
         Arbitrary<Boolean> flag = Arbitraries.of(false, true);
-        Arbitrary<TestCounts.Cost> cost =
-                Combinators.combine(cost(metrics), items(metrics)).as(TestCounts.Cost::with);
+        Arbitrary<PointCounts.Cost> cost =
+                Combinators.combine(cost(metrics), items(metrics)).as(PointCounts.Cost::with);
         Arbitrary<ServiceCounts.Row> row = Combinators.combine(
                         Arbitraries.of(ServiceCounts.Kind.class), flag, cost, cost)
                 .as(ServiceCounts.Row::new);
@@ -109,13 +109,13 @@ final class CountsArbitraries {
         Arbitrary<CodeCounts.Use> use = Combinators.combine(
                         Arbitraries.integers().between(0, units - 1), amount(), amount(), amount())
                 .as(CodeCounts.Use::new);
-        Arbitrary<CodeCounts.Details> plain = Combinators.combine(
+        Arbitrary<CodeCounts.Point> plain = Combinators.combine(
                         cost(metrics),
                         cost(metrics),
                         use.list().ofMaxSize(3),
                         Arbitraries.integers().greaterOrEqual(0),
                         text())
-                .as(CodeCounts.Details::new);
+                .as(CodeCounts.Point::new);
         Arbitrary<InclusiveCost> inclusive = Combinators.combine(
                         methodName(),
                         amount(),
@@ -123,9 +123,9 @@ final class CountsArbitraries {
                         amount(),
                         Arbitraries.maps(text(), amount()).ofMaxSize(2))
                 .as(InclusiveCost::new);
-        Arbitrary<CodeCounts.Details> details =
-                Combinators.combine(plain, inclusive.list().ofMaxSize(2)).as(CodeCounts.Details::with);
-        Arbitrary<TestCounts.Cost> cost = cost(metrics);
+        Arbitrary<CodeCounts.Point> details =
+                Combinators.combine(plain, inclusive.list().ofMaxSize(2)).as(CodeCounts.Point::with);
+        Arbitrary<PointCounts.Cost> cost = cost(metrics);
         Arbitrary<CodeCounts.HandedOver> work = Combinators.combine(
                         cost, cost, cost, cost, details, Arbitraries.of(false, true))
                 .as(CodeCounts.HandedOver::new);
@@ -133,7 +133,7 @@ final class CountsArbitraries {
                         file.list().ofMaxSize(2),
                         unit.list().ofSize(units),
                         Combinators.combine(details, work.optional(0.5))
-                                .as(CodeCounts.Details::with)
+                                .as(CodeCounts.Point::with)
                                 .list()
                                 .ofSize(testCount))
                 .as(CodeCounts::new)
@@ -146,17 +146,17 @@ final class CountsArbitraries {
                         .map(code::withResources))
                 .flatMap(code -> production(testCount, details, metrics)
                         .optional()
-                        .map(more ->
-                                new CodeCounts(code.classFiles(), code.units(), code.tests(), code.resources(), more)));
+                        .map(more -> new CodeCounts(
+                                code.classFiles(), code.units(), code.points(), code.resources(), more)));
     }
 
     private static Arbitrary<ProductionCounts> production(
-            int testCount, Arbitrary<CodeCounts.Details> details, int metrics) {
-        Arbitrary<TestCounts.Cost> cost = cost(metrics);
+            int testCount, Arbitrary<CodeCounts.Point> details, int metrics) {
+        Arbitrary<PointCounts.Cost> cost = cost(metrics);
         Arbitrary<ProductionCounts.Scaffolding> scaffolding = Combinators.combine(
-                        cost, cost, cost, cost, details.map(CodeCounts.Details::uses))
+                        cost, cost, cost, cost, details.map(CodeCounts.Point::uses))
                 .as(ProductionCounts.Scaffolding::new);
-        Arbitrary<TestCounts> counts = Combinators.combine(
+        Arbitrary<PointCounts> counts = Combinators.combine(
                         text(),
                         methodName(),
                         Arbitraries.longs().between(1, 1_000),
@@ -165,33 +165,33 @@ final class CountsArbitraries {
                         cost,
                         cost,
                         cost)
-                .as(TestCounts::new);
+                .as(PointCounts::new);
         return Combinators.combine(
                         scaffolding.list().ofSize(testCount),
                         Combinators.combine(counts, details, scaffolding)
                                 .as(ProductionCounts.SetUp::new)
                                 .list()
                                 .ofMaxSize(2),
-                        details.map(CodeCounts.Details::inclusive))
+                        details.map(CodeCounts.Point::inclusive))
                 .as(ProductionCounts::new);
     }
 
-    private static Arbitrary<TestCounts> test(int metrics) {
-        Arbitrary<TestCounts.Cost> cost = cost(metrics);
-        Arbitrary<TestCounts.Cost> itemised =
-                Combinators.combine(cost, items(metrics)).as(TestCounts.Cost::with);
-        Arbitrary<TestCounts> test = Combinators.combine(
+    private static Arbitrary<PointCounts> test(int metrics) {
+        Arbitrary<PointCounts.Cost> cost = cost(metrics);
+        Arbitrary<PointCounts.Cost> itemised =
+                Combinators.combine(cost, items(metrics)).as(PointCounts.Cost::with);
+        Arbitrary<PointCounts> test = Combinators.combine(
                         text(), methodName(), amount(), amount(), itemised, itemised, cost, cost)
-                .as(TestCounts::new);
-        return Arbitraries.oneOf(test, Combinators.combine(test, text()).as(TestCounts::named));
+                .as(PointCounts::new);
+        return Arbitraries.oneOf(test, Combinators.combine(test, text()).as(PointCounts::named));
     }
 
     private static Arbitrary<MethodName> methodName() {
         return Combinators.combine(text(), text(), text()).as(MethodName::new);
     }
 
-    private static Arbitrary<TestCounts.Cost> cost(int metrics) {
-        return Combinators.combine(amount(), amount(), amount(), extra(metrics)).as(TestCounts.Cost::new);
+    private static Arbitrary<PointCounts.Cost> cost(int metrics) {
+        return Combinators.combine(amount(), amount(), amount(), extra(metrics)).as(PointCounts.Cost::new);
     }
 
     private static Arbitrary<List<MetricCount>> extra(int metrics) {
@@ -208,7 +208,7 @@ final class CountsArbitraries {
     }
 
     private static Arbitrary<PathCounts> withExtra(PathCounts paths, int metrics) {
-        return Combinators.combine(indexes(PathCounts.CHECKPOINTS * paths.size()), extra(metrics))
+        return Combinators.combine(indexes(PathCounts.MARKS * paths.size()), extra(metrics))
                 .as((rows, extra) -> extra.isEmpty()
                         ? paths
                         : paths.withExtra(rows.stream().collect(Collectors.toMap(row -> row, row -> extra))));
@@ -254,17 +254,17 @@ final class CountsArbitraries {
     }
 
     private static Arbitrary<List<Snapshot>> snapshots(Arbitrary<ThreadCounts> thread) {
-        Arbitrary<Checkpoint> checkpoint = Combinators.combine(Arbitraries.of(Checkpoint.Kind.class), amount())
-                .as(Checkpoint::new);
+        Arbitrary<Mark> mark =
+                Combinators.combine(Arbitraries.of(Mark.Kind.class), amount()).as(Mark::new);
         Arbitrary<Handovers> handovers = Arbitraries.oneOf(
                 Arbitraries.just(Handovers.NONE),
                 Combinators.combine(amount(), amount()).as(Handovers::new));
         Arbitrary<List<ThreadCounts>> threads = thread.list().ofMaxSize(3);
         Arbitrary<Snapshot> snapshot =
-                Combinators.combine(checkpoint, threads, handovers).as(Snapshot::new);
+                Combinators.combine(mark, threads, handovers).as(Snapshot::new);
         return Combinators.combine(snapshot.list().ofMaxSize(4), threads).as((earlier, atExit) -> {
             List<Snapshot> all = new ArrayList<>(earlier);
-            all.add(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), atExit));
+            all.add(new Snapshot(new Mark(Mark.Kind.EXIT, 0), atExit));
             return all;
         });
     }
@@ -274,7 +274,7 @@ final class CountsArbitraries {
                 .flatMap(indexes -> cost(metrics).list().ofSize(indexes.size()).map(costs -> {
                     List<MethodCounts> counts = new ArrayList<>();
                     for (int i = 0; i < indexes.size(); i++) {
-                        TestCounts.Cost cost = costs.get(i);
+                        PointCounts.Cost cost = costs.get(i);
                         counts.add(new MethodCounts(
                                 indexes.get(i), cost.instructions(), cost.blocks(), cost.bytes(), cost.extra()));
                     }

@@ -88,7 +88,7 @@ class CountsWriterTest {
                 sample.coverage(),
                 sample.methods(),
                 sample.types(),
-                List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of(thread))),
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of(thread))),
                 List.of(),
                 List.of(),
                 List.of(),

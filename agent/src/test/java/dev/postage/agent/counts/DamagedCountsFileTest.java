@@ -130,7 +130,7 @@ class DamagedCountsFileTest {
                 Arguments.of(
                         "duplicate block", FileOctets.withNames().block(2, 0).ended()),
                 Arguments.of("1 extra bytes follow a block of type 6", snapshot(4, 0, 0, 0)),
-                Arguments.of("kind of checkpoint 5", snapshot(5, 0, 0)),
+                Arguments.of("kind of mark 5", snapshot(5, 0, 0)),
                 Arguments.of("a step of 2 from method -1", thread(0, 1, 2, 1, 1, 1, 0)),
                 Arguments.of("a step of 0 from method -1", thread(0, 1, 0, 1, 1, 1, 0)),
                 Arguments.of("a step of 1 from method 0", thread(0, 2, 1, 1, 1, 1, 1, 1, 1, 1, 0)),

@@ -28,9 +28,8 @@ class ExtraCountsTest {
         RawCounts read = CountsReader.read(file);
 
         assertThat(read).isEqualTo(sample(BOTH));
-        assertThat(read.paths().get(0).at(1, Checkpoint.Kind.LAST_END).extra()).isEqualTo(BOTH);
-        assertThat(read.paths().get(0).at(1, Checkpoint.Kind.FIRST_BEGIN).extra())
-                .isEmpty();
+        assertThat(read.paths().get(0).at(1, Mark.Kind.LAST_END).extra()).isEqualTo(BOTH);
+        assertThat(read.paths().get(0).at(1, Mark.Kind.FIRST_BEGIN).extra()).isEmpty();
     }
 
     @Test
@@ -78,9 +77,9 @@ class ExtraCountsTest {
         RawCounts plain = SampleCounts.version1();
         List<MethodCounts> methods = List.of(new MethodCounts(0, 1, 0, 0), new MethodCounts(2, 3, 0, 0, extra));
         ThreadCounts thread = new ThreadCounts("main", 4, 0, 0, 0, methods, List.of());
-        TestCounts.Cost none = new TestCounts.Cost(0, 0, 0);
-        TestCounts.Cost first = new TestCounts.Cost(1, 2, 3, SECOND, List.of(new ItemCount(1, "select ?", 7)));
-        TestCounts.Cost highest = new TestCounts.Cost(4, 5, 6, extra);
+        PointCounts.Cost none = new PointCounts.Cost(0, 0, 0);
+        PointCounts.Cost first = new PointCounts.Cost(1, 2, 3, SECOND, List.of(new ItemCount(1, "select ?", 7)));
+        PointCounts.Cost highest = new PointCounts.Cost(4, 5, 6, extra);
         MethodName test = plain.methods().get(1);
         return new RawCounts(
                 plain.fingerprint(),
@@ -89,15 +88,14 @@ class ExtraCountsTest {
                 plain.methods(),
                 plain.types(),
                 List.of(
-                        new Snapshot(new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, 1), List.of()),
-                        new Snapshot(
-                                new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of(thread, thread), new Handovers(1, 2))),
+                        new Snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 1), List.of()),
+                        new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of(thread, thread), new Handovers(1, 2))),
                 List.of(new PathCounts(
                         "main", new int[] {-1, 0}, new int[] {0, 2}, new long[18], Map.of(4, extra, 5, SECOND))),
                 List.of("main"),
                 List.of(
-                        new TestCounts("app.One", test, 1, 0, none, none, none, none),
-                        new TestCounts("app.Two", test, 2, 0, first, none, none, highest, "source name")),
+                        new PointCounts("app.One", test, 1, 0, none, none, none, none),
+                        new PointCounts("app.Two", test, 2, 0, first, none, none, highest, "source name")),
                 List.of(new CountedMetric("calls(a.B#m)", ""), new CountedMetric("calls(c.D#n)", "No such class.")),
                 Optional.empty(),
                 List.of(),

@@ -47,7 +47,7 @@ class InstructionMixesTest {
                         new Coverage(0, 0, 0, 0, List.of(), List.of()),
                         List.of(new MethodName("Till", "add", "()V")),
                         List.of(),
-                        List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of())),
+                        List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
                         List.of(),
                         List.of(),
                         List.of(),

@@ -24,7 +24,7 @@ class OldVersionsTest {
     void readsVersion1WithTheCostsOfMethodsAndResources() throws IOException, URISyntaxException {
         CodeCounts code = read("version-1-methods.counts").code().orElseThrow();
 
-        assertThat(code.tests().get(0).inclusive())
+        assertThat(code.points().get(0).inclusive())
                 .containsExactly(new InclusiveCost(
                         new MethodName("shop.Prices", "total", "(I)I"),
                         2,

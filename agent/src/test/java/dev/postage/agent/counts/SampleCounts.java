@@ -28,11 +28,10 @@ final class SampleCounts {
                         new MethodName("app.Main$$Lambda/0x000001", "run", "()V")),
                 List.of("byte[]", "java.lang.Long"),
                 List.of(
-                        new Snapshot(new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, 1), List.of()),
-                        new Snapshot(new Checkpoint(Checkpoint.Kind.DELIVERY_END, 1), List.of(main(100))),
-                        new Snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, 2), List.of(main(200))),
-                        new Snapshot(
-                                new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of(main(5_000_000_000L), virtual()))),
+                        new Snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 1), List.of()),
+                        new Snapshot(new Mark(Mark.Kind.DELIVERY_END, 1), List.of(main(100))),
+                        new Snapshot(new Mark(Mark.Kind.LAST_END, 2), List.of(main(200))),
+                        new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of(main(5_000_000_000L), virtual()))),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -46,7 +45,7 @@ final class SampleCounts {
     /** As version 1 has them since costs of delivery points are told apart. */
     static RawCounts tests() {
         RawCounts before = version1();
-        TestCounts.Cost none = new TestCounts.Cost(0, 0, 0);
+        PointCounts.Cost none = new PointCounts.Cost(0, 0, 0);
         return new RawCounts(
                 before.fingerprint(),
                 before.deliveries(),
@@ -57,24 +56,24 @@ final class SampleCounts {
                 before.paths(),
                 List.of("main"),
                 List.of(
-                        new TestCounts(
+                        new PointCounts(
                                 "app.MainTest",
                                 new MethodName("app.MainTest", "adds", "()V"),
                                 1,
                                 1,
-                                new TestCounts.Cost(5_000_000_000L, 12, 480),
+                                new PointCounts.Cost(5_000_000_000L, 12, 480),
                                 none,
                                 none,
                                 none),
-                        new TestCounts(
+                        new PointCounts(
                                 "app.MainTest",
                                 new MethodName("app.AbstractTest", "handles many", "(I)V"),
                                 3,
                                 0,
-                                new TestCounts.Cost(900, 9, 240),
-                                new TestCounts.Cost(210, 4, 96),
-                                new TestCounts.Cost(100, 2, 48),
-                                new TestCounts.Cost(110, 2, 48))),
+                                new PointCounts.Cost(900, 9, 240),
+                                new PointCounts.Cost(210, 4, 96),
+                                new PointCounts.Cost(100, 2, 48),
+                                new PointCounts.Cost(110, 2, 48))),
                 List.of(),
                 Optional.empty(),
                 List.of(),
@@ -104,8 +103,8 @@ final class SampleCounts {
                 methods,
                 types,
                 List.of(
-                        new Snapshot(new Checkpoint(Checkpoint.Kind.DELIVERY_END, 1), List.of(thread)),
-                        new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of(thread))),
+                        new Snapshot(new Mark(Mark.Kind.DELIVERY_END, 1), List.of(thread)),
+                        new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of(thread))),
                 List.of(),
                 List.of(),
                 List.of(),

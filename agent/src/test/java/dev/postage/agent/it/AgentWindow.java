@@ -1,6 +1,6 @@
 package dev.postage.agent.it;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.RawCounts;
@@ -22,12 +22,12 @@ record AgentWindow(Cost cost, SortedMap<String, Cost> methods) {
     /** @param first the delivery it begins after, a power of ten */
     static AgentWindow after(int first, RawCounts counts, String thread) {
         Snapshot last = counts.snapshots().stream()
-                .filter(snapshot -> snapshot.checkpoint().kind() == Checkpoint.Kind.LAST_END)
+                .filter(snapshot -> snapshot.mark().kind() == Mark.Kind.LAST_END)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no mark at the end of the last delivery found"));
         Snapshot early = counts.snapshots().stream()
-                .filter(snapshot -> snapshot.checkpoint().equals(new Checkpoint(Checkpoint.Kind.DELIVERY_END, first))
-                        || snapshot.checkpoint().equals(new Checkpoint(Checkpoint.Kind.LAST_END, first)))
+                .filter(snapshot -> snapshot.mark().equals(new Mark(Mark.Kind.DELIVERY_END, first))
+                        || snapshot.mark().equals(new Mark(Mark.Kind.LAST_END, first)))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no mark at the end of delivery " + first + " found"));
         return at(last, counts, thread).minus(at(early, counts, thread));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.io.NumberInput;
 import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.services.HotSuite;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,17 +31,17 @@ class BuffersIT {
         RawCounts onPages = run("-Xmx1g", ",metrics=locks.instructions");
         for (String heap : List.of("-Xmx1g", "-Xmx48m")) {
             RawCounts buffered = run(heap, "");
-            TestCounts test = buffered.tests().get(CHECK);
+            PointCounts test = buffered.points().get(CHECK);
             assertThat(test.later())
                     .as(heap)
-                    .isEqualTo(onPages.tests().get(CHECK).later());
+                    .isEqualTo(onPages.points().get(CHECK).later());
             assertThat(test.lowest()).as(heap).isEqualTo(test.highest());
             assertThat(ShopRun.calls(test.later().extra())).isEqualTo(HotSuite.RUNS);
             assertThat(callsOfWorkers(buffered)).as(heap).isEqualTo(2L * HotSuite.RUNS);
-            assertThat(buffered.code().orElseThrow().tests())
+            assertThat(buffered.code().orElseThrow().points())
                     .as(heap)
                     .usingRecursiveFieldByFieldElementComparatorOnFields("uses", "laterOneTime")
-                    .containsExactlyElementsOf(onPages.code().orElseThrow().tests());
+                    .containsExactlyElementsOf(onPages.code().orElseThrow().points());
         }
     }
 

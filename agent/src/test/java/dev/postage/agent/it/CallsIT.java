@@ -1,9 +1,9 @@
 package dev.postage.agent.it;
 
-import static dev.postage.agent.counts.Checkpoint.Kind.DELIVERY_END;
-import static dev.postage.agent.counts.Checkpoint.Kind.EXIT;
-import static dev.postage.agent.counts.Checkpoint.Kind.FIRST_BEGIN;
-import static dev.postage.agent.counts.Checkpoint.Kind.LAST_END;
+import static dev.postage.agent.counts.Mark.Kind.DELIVERY_END;
+import static dev.postage.agent.counts.Mark.Kind.EXIT;
+import static dev.postage.agent.counts.Mark.Kind.FIRST_BEGIN;
+import static dev.postage.agent.counts.Mark.Kind.LAST_END;
 import static dev.postage.agent.it.CallsRun.PRICES;
 import static dev.postage.agent.it.CallsRun.PROGRAM;
 import static dev.postage.agent.it.CallsRun.UNITS;
@@ -13,8 +13,8 @@ import static dev.postage.agent.it.CallsRun.nested;
 import static dev.postage.agent.it.CallsRun.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,8 +94,7 @@ class CallsIT {
 
     @Test
     void isInEverySnapshot() {
-        assertThat(Stream.of(FIRST_BEGIN, DELIVERY_END, LAST_END, EXIT)
-                        .map(checkpoint -> totals.total(PRICES, checkpoint)))
+        assertThat(Stream.of(FIRST_BEGIN, DELIVERY_END, LAST_END, EXIT).map(mark -> totals.total(PRICES, mark)))
                 .containsExactly(1L, 5L, 13L, 14L);
     }
 
@@ -233,12 +232,11 @@ class CallsIT {
             assertThat(afterFirstDelivery(other.totals())).containsExactlyEntriesOf(afterFirstDelivery(totals));
             // On JDK 25 the cost of linking this program's first delivery depends on the class cache, with or without
             // metrics.
-            List<Checkpoint.Kind> checkpoints = TestJdk.tested().feature() < 25
+            List<Mark.Kind> marks = TestJdk.tested().feature() < 25
                     ? List.of(FIRST_BEGIN, DELIVERY_END, LAST_END, EXIT)
                     : List.of(FIRST_BEGIN);
-            for (Checkpoint.Kind checkpoint : checkpoints) {
-                assertThat(standardCounts(other.totals(), checkpoint))
-                        .containsExactlyEntriesOf(standardCounts(totals, checkpoint));
+            for (Mark.Kind mark : marks) {
+                assertThat(standardCounts(other.totals(), mark)).containsExactlyEntriesOf(standardCounts(totals, mark));
             }
         }
         assertThat(without.totals().counts().metrics()).hasSize(BuiltInMetric.COUNT);
@@ -275,9 +273,9 @@ class CallsIT {
     }
 
     /** Instructions, objects and bytes of the main thread by method. */
-    private static Map<String, List<Long>> standardCounts(MetricTotals totals, Checkpoint.Kind checkpoint) {
+    private static Map<String, List<Long>> standardCounts(MetricTotals totals, Mark.Kind mark) {
         Map<String, List<Long>> counts = new TreeMap<>();
-        totals.snapshot(checkpoint).threads().stream()
+        totals.snapshot(mark).threads().stream()
                 .filter(thread -> thread.name().equals("main"))
                 .flatMap(thread -> thread.methods().stream())
                 .forEach(method -> counts.put(

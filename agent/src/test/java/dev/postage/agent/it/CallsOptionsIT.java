@@ -1,15 +1,15 @@
 package dev.postage.agent.it;
 
-import static dev.postage.agent.counts.Checkpoint.Kind.EXIT;
-import static dev.postage.agent.counts.Checkpoint.Kind.FIRST_BEGIN;
-import static dev.postage.agent.counts.Checkpoint.Kind.LAST_END;
+import static dev.postage.agent.counts.Mark.Kind.EXIT;
+import static dev.postage.agent.counts.Mark.Kind.FIRST_BEGIN;
+import static dev.postage.agent.counts.Mark.Kind.LAST_END;
 import static dev.postage.agent.it.CallsRun.PRICES;
 import static dev.postage.agent.it.CallsRun.PROGRAM;
 import static dev.postage.agent.it.CallsRun.WORK;
 import static dev.postage.agent.it.CallsRun.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.PointCounts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,7 +71,7 @@ class CallsOptionsIT {
     }
 
     private static Stream<Long> testCosts(MetricTotals totals, String label) {
-        TestCounts unit = totals.counts().tests().get(0);
+        PointCounts unit = totals.counts().points().get(0);
         return Stream.of(unit.first(), unit.later(), unit.lowest(), unit.highest())
                 .map(cost -> totals.value(label, cost.extra()));
     }

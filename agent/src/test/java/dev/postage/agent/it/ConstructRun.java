@@ -2,8 +2,8 @@ package dev.postage.agent.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import java.io.IOException;
@@ -91,7 +91,7 @@ record ConstructRun(TestJdk jdk, Path classes, Path folder) {
         assertThat(counts.coverage().failed()).isEmpty();
         SortedMap<String, Cost> threads = new TreeMap<>();
         counts.snapshots().stream()
-                .filter(snapshot -> snapshot.checkpoint().kind() == Checkpoint.Kind.EXIT)
+                .filter(snapshot -> snapshot.mark().kind() == Mark.Kind.EXIT)
                 .flatMap(snapshot -> snapshot.threads().stream())
                 .forEach(found -> threads.merge(found.name(), cost(found), Cost::plus));
         return threads;

@@ -3,13 +3,13 @@ package dev.postage.agent.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.Handovers;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.agent.counts.ThreadNames;
 import java.io.IOException;
@@ -51,7 +51,7 @@ class CoroutinesIT {
     @Test
     void countsWhatFollowsASuspensionAndTheDispatchesToOtherThreads() throws IOException {
         RawCounts counts = counts(program(List.of("inside")).quick());
-        assertThat(arrays(counts, Checkpoint.Kind.EXIT)).isEqualTo(ARRAYS);
+        assertThat(arrays(counts, Mark.Kind.EXIT)).isEqualTo(ARRAYS);
         assertThat(counts.fingerprint()).containsKey("program.followedTasks");
         // to Dispatchers.IO and to the pool; what runBlocking's own thread dispatches to it stays there
         assertThat(new MetricTotals(counts).onThread("handoffs", "main")).isEqualTo(6);
@@ -61,9 +61,9 @@ class CoroutinesIT {
     void followingTasksAddsNeitherTheCallerNorOtherCoroutines() throws IOException {
         // all runs load the same JDK classes, so only this one verifies them
         RawCounts counts = counts(program(List.of("inside")).withJdkCache());
-        assertThat(arrays(counts, Checkpoint.Kind.EXIT)).isEqualTo(ARRAYS);
-        assertThat(snapshot(counts, Checkpoint.Kind.EXIT).handovers()).isEqualTo(Handovers.NONE);
-        assertThat(snapshot(counts, Checkpoint.Kind.EXIT).threads())
+        assertThat(arrays(counts, Mark.Kind.EXIT)).isEqualTo(ARRAYS);
+        assertThat(snapshot(counts, Mark.Kind.EXIT).handovers()).isEqualTo(Handovers.NONE);
+        assertThat(snapshot(counts, Mark.Kind.EXIT).threads())
                 .filteredOn(thread -> thread.name().startsWith("DefaultDispatcher-worker"))
                 .flatExtracting(ThreadCounts::methods)
                 .extracting(counted -> counts.methods().get(counted.method()))
@@ -75,15 +75,15 @@ class CoroutinesIT {
         RawCounts counts =
                 counts(program(List.of("inside", "delivery")).with("expect=9").quick());
         assertThat(counts.deliveries()).isEqualTo(9);
-        assertThat(arrays(counts, Checkpoint.Kind.LAST_END)).isEqualTo(ARRAYS);
+        assertThat(arrays(counts, Mark.Kind.LAST_END)).isEqualTo(ARRAYS);
     }
 
     @Test
     void aListenersRunIsTheSumOfItsSlices() throws IOException {
-        List<TestCounts> tests =
-                counts(program(List.of("delivery")).with("apart=on").quick()).tests();
+        List<PointCounts> tests =
+                counts(program(List.of("delivery")).with("apart=on").quick()).points();
         assertThat(tests)
-                .extracting(test -> test.method().name(), TestCounts::runs, TestCounts::thrown)
+                .extracting(test -> test.method().name(), PointCounts::runs, PointCounts::thrown)
                 .containsExactly(tuple("fails", 3L, 3L), tuple("handle", 3L, 0L), tuple("tailCall", 3L, 0L));
         // whole megabytes: the one allocated after the suspension, and none of the caller's ten
         assertThat(tests).extracting(test -> test.lowest().bytes() / 1_000_000).containsExactly(0L, 0L, 1L);
@@ -103,7 +103,7 @@ class CoroutinesIT {
 
     private static long vmBytesAfter(long delivery, RawCounts counts) {
         return counts.snapshots().stream()
-                .filter(snapshot -> snapshot.checkpoint().delivery() == delivery)
+                .filter(snapshot -> snapshot.mark().delivery() == delivery)
                 .flatMap(snapshot -> snapshot.threads().stream())
                 .filter(thread -> thread.name().equals("main") && thread.vmBytes() != ThreadCounts.VM_BYTES_UNKNOWN)
                 .findFirst()
@@ -130,15 +130,15 @@ class CoroutinesIT {
         return CountsReader.read(out);
     }
 
-    private static Snapshot snapshot(RawCounts counts, Checkpoint.Kind kind) {
+    private static Snapshot snapshot(RawCounts counts, Mark.Kind kind) {
         return counts.snapshots().stream()
-                .filter(snapshot -> snapshot.checkpoint().kind() == kind)
+                .filter(snapshot -> snapshot.mark().kind() == kind)
                 .findFirst()
                 .orElseThrow();
     }
 
     /** Objects allocated by the program's ordinary methods, on all threads. */
-    private static Map<String, Long> arrays(RawCounts counts, Checkpoint.Kind kind) {
+    private static Map<String, Long> arrays(RawCounts counts, Mark.Kind kind) {
         Map<String, Long> arrays = new TreeMap<>();
         snapshot(counts, kind).threads().stream()
                 .filter(thread -> !thread.name().endsWith(ThreadNames.OUTSIDE))

@@ -2,14 +2,14 @@ package dev.postage.agent.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PathCounts;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
-import dev.postage.agent.counts.TestCounts;
 import java.io.DataInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -86,9 +86,9 @@ class CoverageIT {
     private Map<String, Object> figures() throws IOException {
         RawCounts counts = CountsReader.read(folder.resolve("run.counts"));
         Map<String, Object> figures = new TreeMap<>(counts.fingerprint());
-        for (int i = 0; i < counts.tests().size(); i++) {
-            TestCounts test = counts.tests().get(i);
-            CodeCounts.Details code = counts.code().orElseThrow().tests().get(i);
+        for (int i = 0; i < counts.points().size(); i++) {
+            PointCounts test = counts.points().get(i);
+            CodeCounts.Point code = counts.code().orElseThrow().points().get(i);
             // one-time work depends on which classes of the JDK the agents have already used
             figures.put(
                     test.sourceName(),
@@ -106,7 +106,7 @@ class CoverageIT {
     private static void addPaths(RawCounts counts, PathCounts paths, Map<String, Object> figures) {
         String[] names = new String[paths.size()];
         for (int i = 0; i < names.length; i++) {
-            MethodCounts own = paths.at(i, Checkpoint.Kind.EXIT);
+            MethodCounts own = paths.at(i, Mark.Kind.EXIT);
             String caller = paths.caller(i) < 0 ? "" : names[paths.caller(i)];
             MethodName method = own.method() < 0 ? null : counts.methods().get(own.method());
             boolean ofSample = method != null && method.className().equals("covered.Rules");

@@ -2,8 +2,8 @@ package dev.postage.agent.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import java.io.BufferedReader;
@@ -99,7 +99,7 @@ class EndOfRunIT {
     private static void assertComplete(RawCounts counts) {
         assertThat(counts.fingerprint()).containsEntry("os.arch", System.getProperty("os.arch"));
         assertThat(counts.snapshots()).last().satisfies(last -> {
-            assertThat(last.checkpoint().kind()).isEqualTo(Checkpoint.Kind.EXIT);
+            assertThat(last.mark().kind()).isEqualTo(Mark.Kind.EXIT);
             assertThat(last.threads())
                     .filteredOn(thread -> thread.name().equals("main"))
                     .singleElement()

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
-import dev.postage.agent.counts.TestCounts;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,12 +69,12 @@ class FastPathIT {
     private static Map<String, List<Long>> ownTotals(RawCounts counts) {
         CodeCounts code = counts.code().orElseThrow();
         Map<String, List<Long>> totals = new TreeMap<>();
-        for (int i = 0; i < counts.tests().size(); i++) {
-            String test = counts.tests().get(i).method().name();
-            TestCounts.Cost all = counts.tests().get(i).first();
-            TestCounts.Cost oneTime = code.tests().get(i).firstOneTime();
+        for (int i = 0; i < counts.points().size(); i++) {
+            String test = counts.points().get(i).method().name();
+            PointCounts.Cost all = counts.points().get(i).first();
+            PointCounts.Cost oneTime = code.points().get(i).firstOneTime();
             totals.put(test, List.of(all.instructions() - oneTime.instructions(), all.blocks() - oneTime.blocks()));
-            for (CodeCounts.Use use : code.tests().get(i).uses()) {
+            for (CodeCounts.Use use : code.points().get(i).uses()) {
                 totals.put(test + " " + code.units().get(use.unit()), List.of(use.instructions(), use.blocks()));
             }
         }
@@ -108,8 +108,8 @@ class FastPathIT {
     private static Map<String, InclusiveCost> costs(RawCounts counts) {
         CodeCounts code = counts.code().orElseThrow();
         Map<String, InclusiveCost> costs = new TreeMap<>();
-        for (int i = 0; i < counts.tests().size(); i++) {
-            add(counts.tests().get(i).method().name(), code.tests().get(i).inclusive(), costs);
+        for (int i = 0; i < counts.points().size(); i++) {
+            add(counts.points().get(i).method().name(), code.points().get(i).inclusive(), costs);
         }
         add("background", code.production().orElseThrow().background(), costs);
         return costs;

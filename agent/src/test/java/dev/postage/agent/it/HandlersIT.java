@@ -64,7 +64,7 @@ class HandlersIT {
                 .formatted(ChildRun.AGENT, out, GrowingCache.option(TestJdk.tested()), PROGRAM, options);
         List<String> command = List.of("-XX:TieredStopAtLevel=1", agent, "-cp", ChildRun.programClassPath(), PROGRAM);
         assertThat(ChildJvm.run(TestJdk.tested(), command, folder)).isEqualTo(new ChildJvm.Ended(0, "served\n", ""));
-        return CountsReader.read(out).tests().stream()
+        return CountsReader.read(out).points().stream()
                 .filter(test -> test.className().isEmpty())
                 .collect(Collectors.toMap(test -> test.sourceName().replace(PROGRAM, ""), ShopRun::row));
     }

@@ -3,8 +3,8 @@ package dev.postage.agent.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
-import dev.postage.agent.counts.TestCounts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,7 +88,7 @@ class IndirectTestsIT {
 
     @Test
     void followsComposedAnnotations() throws IOException {
-        Map<String, TestCounts.Cost> tests =
+        Map<String, PointCounts.Cost> tests =
                 count(JUNIT, "org.junit.platform.console.ConsoleLauncher", "execute", "-c", "Till");
         assertThat(tests).containsOnlyKeys("direct", "composed", "makes -- one");
         assertThat(tests.get("composed")).isEqualTo(tests.get("direct"));
@@ -97,7 +97,7 @@ class IndirectTestsIT {
     @Test
     void followsTestNgsSuperclassesEvenIfTheClassIsCached() throws IOException {
         assertThat(count(TEST_NG + "class Base {}", "Till")).containsOnlyKeys("direct");
-        Map<String, TestCounts.Cost> tests = count(TEST_NG + "@Test class Base {}", "Till");
+        Map<String, PointCounts.Cost> tests = count(TEST_NG + "@Test class Base {}", "Till");
         assertThat(tests).containsOnlyKeys("direct", "implicit");
         assertThat(tests.get("implicit")).isEqualTo(tests.get("direct"));
     }
@@ -106,16 +106,16 @@ class IndirectTestsIT {
     void countsEveryKindOfJUnit3TestOnceInTheVintageEngine() throws IOException {
         Files.writeString(folder.resolve("Base.java"), JUNIT_3_BASE);
 
-        Map<String, TestCounts.Cost> tests =
+        Map<String, PointCounts.Cost> tests =
                 count(JUNIT_3, "org.junit.platform.console.ConsoleLauncher", "execute", "-c", "Till");
 
         assertThat(tests).containsOnlyKeys("test", "testAll", "testInherited", "checks", "annotated", "own body");
         assertThat(tests.remove("test").bytes()).as("without reflection").isEqualTo(80);
         assertThat(tests.values()).allSatisfy(cost -> assertThat(cost.bytes()).isGreaterThan(64_000));
-        assertThat(CountsReader.read(folder.resolve("run.counts")).tests()).allMatch(test -> test.runs() == 1);
+        assertThat(CountsReader.read(folder.resolve("run.counts")).points()).allMatch(test -> test.runs() == 1);
     }
 
-    private Map<String, TestCounts.Cost> count(String source, String... program) throws IOException {
+    private Map<String, PointCounts.Cost> count(String source, String... program) throws IOException {
         Path out = folder.resolve("run.counts");
         String agent = "-javaagent:" + ChildRun.AGENT + "=out=" + out + ",woven=" + folder;
         List<String> words = new ArrayList<>(List.of(agent, "-cp", compile(source)));
@@ -123,7 +123,7 @@ class IndirectTestsIT {
         ChildJvm.runTool(TestJdk.tested(), words, folder);
         RawCounts counts = CountsReader.read(out);
         assertThat(counts.coverage().failed()).isEmpty();
-        return counts.tests().stream().collect(Collectors.toMap(TestCounts::sourceName, TestCounts::first));
+        return counts.points().stream().collect(Collectors.toMap(PointCounts::sourceName, PointCounts::first));
     }
 
     /** Returns the class path, which has a space in it and a file that is no jar. */

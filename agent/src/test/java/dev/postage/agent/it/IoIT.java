@@ -5,8 +5,8 @@ import static dev.postage.agent.it.IoRun.OPERATIONS;
 import static dev.postage.agent.it.IoRun.SOCKET_METRICS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.io.InstantiatingProgram;
 import dev.postage.agent.io.IoProgram;
 import java.io.File;
@@ -64,7 +64,7 @@ class IoIT {
         }
         assertEqualToStrace(run);
         // both runs of the case sync the file once
-        assertThat(run.totals().byCaller("file.syncs", Checkpoint.Kind.EXIT))
+        assertThat(run.totals().byCaller("file.syncs", Mark.Kind.EXIT))
                 .containsEntry("SocketCases#onVirtualThread > FileCases#streams", 2L);
     }
 
@@ -99,7 +99,7 @@ class IoIT {
 
     @Test
     void namesPeersWithoutPortsThatChange() {
-        assertThat(measured.totals().items("socket.micros", Checkpoint.Kind.EXIT))
+        assertThat(measured.totals().items("socket.micros", Mark.Kind.EXIT))
                 .containsOnlyKeys("127.0.0.1:*", "a Unix socket");
     }
 

@@ -2,9 +2,9 @@ package dev.postage.agent.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.ItemCount;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.ThreadCounts;
 import java.io.File;
 import java.io.IOException;
@@ -60,7 +60,7 @@ record IoRun(MetricTotals totals, Map<String, Map<String, Long>> traced) {
     /** What the agent counted on the threads of a case, in the form of {@link #traced}. */
     Map<String, Long> counted(String name) {
         Map<String, Long> counted = new TreeMap<>();
-        totals.snapshot(Checkpoint.Kind.EXIT).threads().stream()
+        totals.snapshot(Mark.Kind.EXIT).threads().stream()
                 .filter(thread -> thread.name().startsWith(name + ":"))
                 .forEach(thread -> add(thread, counted));
         counted.remove(OPERATIONS);

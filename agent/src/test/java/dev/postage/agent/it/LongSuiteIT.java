@@ -2,8 +2,8 @@ package dev.postage.agent.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.threads.ThreadPerTestProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +23,6 @@ class LongSuiteIT {
 
         assertThat(ChildJvm.run(TestJdk.tested(), command, folder)).isEqualTo(new ChildJvm.Ended(0, "", ""));
         MetricTotals totals = new MetricTotals(CountsReader.read(out));
-        assertThat(totals.snapshot(Checkpoint.Kind.EXIT).threads().size()).isLessThan(ThreadPerTestProgram.TESTS / 2);
+        assertThat(totals.snapshot(Mark.Kind.EXIT).threads().size()).isLessThan(ThreadPerTestProgram.TESTS / 2);
     }
 }

@@ -1,7 +1,7 @@
 package dev.postage.agent.it;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
@@ -18,17 +18,17 @@ import java.util.stream.Stream;
 /** Adds up the extra metrics of a counts file. */
 record MetricTotals(RawCounts counts) {
     /** The first snapshot of this kind. */
-    Snapshot snapshot(Checkpoint.Kind checkpoint) {
+    Snapshot snapshot(Mark.Kind mark) {
         return counts.snapshots().stream()
-                .filter(snapshot -> snapshot.checkpoint().kind() == checkpoint)
+                .filter(snapshot -> snapshot.mark().kind() == mark)
                 .findFirst()
                 .orElseThrow();
     }
 
     /** The counts of all threads up to the mark, by {@code Class#method} without packages and outer classes. */
-    Map<String, Long> byMethod(String label, Checkpoint.Kind checkpoint) {
+    Map<String, Long> byMethod(String label, Mark.Kind mark) {
         Map<String, Long> totals = new TreeMap<>();
-        snapshot(checkpoint).threads().stream()
+        snapshot(mark).threads().stream()
                 .filter(thread -> !thread.name().endsWith(ThreadNames.OUTSIDE))
                 .flatMap(thread -> thread.methods().stream())
                 .filter(method -> value(label, method.extra()) > 0)
@@ -36,15 +36,15 @@ record MetricTotals(RawCounts counts) {
         return totals;
     }
 
-    long total(String label, Checkpoint.Kind checkpoint) {
-        return byMethod(label, checkpoint).values().stream()
+    long total(String label, Mark.Kind mark) {
+        return byMethod(label, mark).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
     }
 
     /** The count of the threads with this name, at exit. */
     long onThread(String label, String name) {
-        return snapshot(Checkpoint.Kind.EXIT).threads().stream()
+        return snapshot(Mark.Kind.EXIT).threads().stream()
                 .filter(thread -> thread.name().equals(name))
                 .flatMap(thread -> thread.methods().stream())
                 .mapToLong(method -> value(label, method.extra()))
@@ -53,21 +53,21 @@ record MetricTotals(RawCounts counts) {
 
     /** The count from the start of the first delivery to the end of the last. */
     long inDeliveries(String label) {
-        return total(label, Checkpoint.Kind.LAST_END) - total(label, Checkpoint.Kind.FIRST_BEGIN);
+        return total(label, Mark.Kind.LAST_END) - total(label, Mark.Kind.FIRST_BEGIN);
     }
 
     /** The items of a metric from the start of the first delivery to the end of the last, by name. */
     Map<String, Long> itemsInDeliveries(String label) {
-        Map<String, Long> items = items(label, Checkpoint.Kind.LAST_END);
-        items(label, Checkpoint.Kind.FIRST_BEGIN).forEach((item, value) -> items.merge(item, -value, Long::sum));
+        Map<String, Long> items = items(label, Mark.Kind.LAST_END);
+        items(label, Mark.Kind.FIRST_BEGIN).forEach((item, value) -> items.merge(item, -value, Long::sum));
         items.values().removeIf(value -> value == 0);
         return items;
     }
 
     /** The items of a metric up to the mark, by name. */
-    Map<String, Long> items(String label, Checkpoint.Kind checkpoint) {
+    Map<String, Long> items(String label, Mark.Kind mark) {
         Map<String, Long> items = new TreeMap<>();
-        snapshot(checkpoint).threads().stream()
+        snapshot(mark).threads().stream()
                 .filter(thread -> !thread.name().endsWith(ThreadNames.OUTSIDE))
                 .flatMap(thread -> thread.items().stream())
                 .filter(count -> counts.metrics().get(count.metric()).label().equals(label))
@@ -76,25 +76,25 @@ record MetricTotals(RawCounts counts) {
     }
 
     /** The counts up to the mark by the last two methods of their call paths; {@code rest} stands for unnamed paths. */
-    Map<String, Long> byCaller(String label, Checkpoint.Kind checkpoint) {
+    Map<String, Long> byCaller(String label, Mark.Kind mark) {
         Map<String, Long> totals = new TreeMap<>();
         for (PathCounts paths : counts.paths()) {
             IntStream.range(0, paths.size())
-                    .filter(path -> value(label, paths.at(path, checkpoint).extra()) > 0)
+                    .filter(path -> value(label, paths.at(path, mark).extra()) > 0)
                     .forEach(path -> totals.merge(
-                            lastTwo(paths, path, checkpoint),
-                            value(label, paths.at(path, checkpoint).extra()),
+                            lastTwo(paths, path, mark),
+                            value(label, paths.at(path, mark).extra()),
                             Long::sum));
         }
         return totals;
     }
 
-    private String lastTwo(PathCounts paths, int path, Checkpoint.Kind checkpoint) {
+    private String lastTwo(PathCounts paths, int path, Mark.Kind mark) {
         return String.join(
                 " > ",
                 Stream.of(paths.caller(path), path)
                         .filter(index -> index >= 0)
-                        .map(index -> name(paths.at(index, checkpoint)))
+                        .map(index -> name(paths.at(index, mark)))
                         .toList());
     }
 

@@ -2,7 +2,7 @@ package dev.postage.agent.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +73,7 @@ class NativeWorkIT {
                 pinned(Mode.FIRST_COMPILER, 0).with("tree=on").withJdkCache().counts(folder));
 
         assertThat(differences(figures(paths), figures(compiled))).isEmpty();
-        assertThat(paths.byCaller(COPIED, Checkpoint.Kind.LAST_END))
+        assertThat(paths.byCaller(COPIED, Mark.Kind.LAST_END))
                 .containsEntry("KnownWork#all > KnownWork#copyEachType", (UNITS + 2) * 170L);
     }
 
@@ -117,7 +117,7 @@ class NativeWorkIT {
 
     @Test
     void countsTheCallThatLoadsALibrarysClass() {
-        assertThat(compiled.byMethod(CALLS, Checkpoint.Kind.FIRST_BEGIN)).containsEntry("NativeWorkProgram#run", 1L);
+        assertThat(compiled.byMethod(CALLS, Mark.Kind.FIRST_BEGIN)).containsEntry("NativeWorkProgram#run", 1L);
     }
 
     @Test
@@ -157,8 +157,8 @@ class NativeWorkIT {
     }
 
     private static Map<String, Long> perUnit(MetricTotals totals, String label) {
-        Map<String, Long> counts = totals.byMethod(label, Checkpoint.Kind.LAST_END);
-        totals.byMethod(label, Checkpoint.Kind.FIRST_BEGIN).forEach((method, n) -> counts.merge(method, -n, Long::sum));
+        Map<String, Long> counts = totals.byMethod(label, Mark.Kind.LAST_END);
+        totals.byMethod(label, Mark.Kind.FIRST_BEGIN).forEach((method, n) -> counts.merge(method, -n, Long::sum));
         counts.values().removeIf(count -> count == 0);
         counts.replaceAll((method, count) -> count / UNITS);
         return counts;

@@ -81,10 +81,10 @@ class OverflowRecoveryIT {
         assertThat(ChildJvm.run(TestJdk.tested(), command, folder)).isEqualTo(new ChildJvm.Ended(0, "", ""));
 
         RawCounts counts = CountsReader.read(out);
-        assertThat(counts.tests())
+        assertThat(counts.points())
                 .extracting(test -> test.sourceName() + " " + test.runs())
                 .containsExactly("adds " + 3 * ROUNDS, "climbs " + ROUNDS, "falls " + ROUNDS);
-        CodeCounts.Details adds = counts.code().orElseThrow().tests().get(0);
+        CodeCounts.Point adds = counts.code().orElseThrow().points().get(0);
         assertThat(adds.problem()).isEmpty();
         assertThat(adds.inclusive())
                 .extracting(cost -> cost.method().name(), InclusiveCost::entries, InclusiveCost::instructions)

@@ -2,7 +2,7 @@ package dev.postage.agent.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.RawCounts;
@@ -63,7 +63,7 @@ class PathsIT {
         AgentWindow found = AgentWindow.after(subject.lastMark(), byPath, "units");
         assertThat(found.differencesTo(expected)).as(subject.toString()).isEmpty();
         assertThat(found.cost()).as(subject.toString()).isEqualTo(expected.cost());
-        assertThat(sums(byPath, Checkpoint.Kind.EXIT)).isEqualTo(totals(byPath));
+        assertThat(sums(byPath, Mark.Kind.EXIT)).isEqualTo(totals(byPath));
         assertThat(onPaths(byPath)).as(subject.toString()).isEqualTo(types(byPath));
     }
 
@@ -72,7 +72,7 @@ class PathsIT {
         SortedMap<String, Cost> types = new TreeMap<>();
         for (PathCounts paths : counts.paths()) {
             for (int i = 0; i < paths.size(); i++) {
-                MethodCounts at = paths.at(i, Checkpoint.Kind.EXIT);
+                MethodCounts at = paths.at(i, Mark.Kind.EXIT);
                 if (at.method() >= 0 && counts.methods().get(at.method()).isAllocated()) {
                     String name = counts.methods().get(at.method()).className();
                     types.merge(name, new Cost(at.instructions(), at.blocks(), at.bytes(), 0), Cost::plus);
@@ -112,10 +112,10 @@ class PathsIT {
         long within = 0;
         long beyond = 0;
         for (int i = 0; i < deep.size(); i++) {
-            MethodCounts at = deep.at(i, Checkpoint.Kind.EXIT);
+            MethodCounts at = deep.at(i, Mark.Kind.EXIT);
             if (at.method() >= 0 && counts.methods().get(at.method()).name().equals("down")) {
                 int caller = deep.caller(i);
-                boolean limit = deep.at(caller, Checkpoint.Kind.EXIT).method() == PathCounts.LIMIT_REACHED;
+                boolean limit = deep.at(caller, Mark.Kind.EXIT).method() == PathCounts.LIMIT_REACHED;
                 within += limit ? 0 : at.instructions();
                 beyond += limit ? at.instructions() : 0;
             }
@@ -135,7 +135,7 @@ class PathsIT {
         for (PathCounts thread : counts.paths()) {
             paths += thread.size();
             for (int i = 0; i < thread.size(); i++) {
-                MethodCounts at = thread.at(i, Checkpoint.Kind.EXIT);
+                MethodCounts at = thread.at(i, Mark.Kind.EXIT);
                 String name =
                         at.method() < 0 ? "" : counts.methods().get(at.method()).name();
                 instructions += name.equals("left") || name.equals("right") ? at.instructions() : 0;
@@ -143,7 +143,7 @@ class PathsIT {
         }
         assertThat(instructions).isEqualTo(11L * ((1 << deep) - 1) + 3L * (1 << deep));
         assertThat(paths).isBetween(MOST - 1_000, MOST + 1_000);
-        assertThat(sums(counts, Checkpoint.Kind.EXIT)).isEqualTo(totals(counts));
+        assertThat(sums(counts, Mark.Kind.EXIT)).isEqualTo(totals(counts));
     }
 
     /** As with a large program that starts before its first message, in a method that is never left. */
@@ -160,7 +160,7 @@ class PathsIT {
                 .counts(folder);
 
         assertThat(stacks(counts, "answer")).containsExactly("message;answer 40");
-        assertThat(sums(counts, Checkpoint.Kind.EXIT)).isEqualTo(totals(counts));
+        assertThat(sums(counts, Mark.Kind.EXIT)).isEqualTo(totals(counts));
     }
 
     @Test
@@ -178,7 +178,7 @@ class PathsIT {
         assertThat(stacks(counts, "answer")).containsExactly("main;serve;message;answer 40");
         assertThat(stacks(counts, "left")).isEmpty();
         assertThat(stacks(counts, "println")).isEmpty();
-        assertThat(sums(counts, Checkpoint.Kind.EXIT)).isEqualTo(totals(counts));
+        assertThat(sums(counts, Mark.Kind.EXIT)).isEqualTo(totals(counts));
     }
 
     @Test
@@ -198,8 +198,7 @@ class PathsIT {
         for (PathCounts thread : counts.paths()) {
             for (int i = 0; i < thread.size(); i++) {
                 if (name(counts, thread, i).equals(method)) {
-                    String stack =
-                            method + " " + thread.at(i, Checkpoint.Kind.EXIT).instructions();
+                    String stack = method + " " + thread.at(i, Mark.Kind.EXIT).instructions();
                     for (int caller = thread.caller(i); caller >= 0; caller = thread.caller(caller)) {
                         String name = name(counts, thread, caller);
                         stack = name.isEmpty() ? stack : name + ";" + stack;
@@ -212,7 +211,7 @@ class PathsIT {
     }
 
     private static String name(RawCounts counts, PathCounts thread, int path) {
-        int method = thread.at(path, Checkpoint.Kind.EXIT).method();
+        int method = thread.at(path, Mark.Kind.EXIT).method();
         return method < 0 ? "" : counts.methods().get(method).name();
     }
 
@@ -230,11 +229,11 @@ class PathsIT {
     }
 
     private static void assertAddedUp(RawCounts counts, long expected) {
-        assertThat(sums(counts, Checkpoint.Kind.EXIT)).isEqualTo(totals(counts));
+        assertThat(sums(counts, Mark.Kind.EXIT)).isEqualTo(totals(counts));
         long blocks = 0;
         for (PathCounts paths : counts.paths()) {
             for (int i = 0; i < paths.size(); i++) {
-                MethodCounts at = paths.at(i, Checkpoint.Kind.EXIT);
+                MethodCounts at = paths.at(i, Mark.Kind.EXIT);
                 assertThat(at.blocks() == 0 || counts.methods().get(at.method()).isAllocated())
                         .isTrue();
                 blocks +=
@@ -253,11 +252,11 @@ class PathsIT {
         return new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, THREADS, List.of(arguments));
     }
 
-    private static SortedMap<String, Cost> sums(RawCounts counts, Checkpoint.Kind checkpoint) {
+    private static SortedMap<String, Cost> sums(RawCounts counts, Mark.Kind mark) {
         SortedMap<String, Cost> sums = new TreeMap<>();
         for (PathCounts paths : counts.paths()) {
             for (int i = 0; i < paths.size(); i++) {
-                MethodCounts at = paths.at(i, checkpoint);
+                MethodCounts at = paths.at(i, mark);
                 sums.merge(paths.thread(), new Cost(at.instructions(), at.blocks(), at.bytes(), 0), Cost::plus);
             }
         }

@@ -3,8 +3,8 @@ package dev.postage.agent.it;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
-import dev.postage.agent.counts.TestCounts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,13 +54,13 @@ class ProcessedBytesIT {
         RawCounts counts =
                 new ChildRun(JDK, List.of(WAIT_FOR_COMPILER), options, PROGRAM, List.of(RUNS)).counts(folder);
 
-        assertThat(byRow(counts, TestCounts::lowest)).containsAllEntriesOf(EXPECTED);
-        assertThat(byRow(counts, TestCounts::highest)).containsAllEntriesOf(EXPECTED);
+        assertThat(byRow(counts, PointCounts::lowest)).containsAllEntriesOf(EXPECTED);
+        assertThat(byRow(counts, PointCounts::highest)).containsAllEntriesOf(EXPECTED);
     }
 
-    private static Map<String, Long> byRow(RawCounts counts, Function<TestCounts, TestCounts.Cost> run) {
+    private static Map<String, Long> byRow(RawCounts counts, Function<PointCounts, PointCounts.Cost> run) {
         Map<String, Long> bytes = new TreeMap<>();
-        for (TestCounts test : counts.tests()) {
+        for (PointCounts test : counts.points()) {
             bytes.put(
                     test.method().name(),
                     new MetricTotals(counts)

@@ -1,6 +1,6 @@
 package dev.postage.agent.it;
 
-import static dev.postage.agent.counts.Checkpoint.Kind.EXIT;
+import static dev.postage.agent.counts.Mark.Kind.EXIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountsReader;

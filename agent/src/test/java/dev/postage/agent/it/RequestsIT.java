@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.HandlerRow;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.SnapshotRequest;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.agent.it.ShopRun.Row;
 import java.io.IOException;
@@ -91,7 +91,7 @@ class RequestsIT {
                         thread -> thread.name().replaceFirst(HandlerRow.SEPARATOR + ".*", ""),
                         ThreadCounts::instructions,
                         Long::sum));
-        assertThat(counts.tests())
+        assertThat(counts.points())
                 .allSatisfy(test -> assertThat(threads)
                         .containsEntry(ServiceCounts.THREAD_PREFIX + test.sourceName(), instructions(test)));
     }
@@ -168,7 +168,7 @@ class RequestsIT {
                         .filter(row -> row.getValue() > 0))
                 .containsOnly(entry("answers-*", (long) REQUESTS), entry("event-loop", 1L));
         long inRows =
-                counts.tests().stream().mapToLong(RequestsIT::instructions).sum()
+                counts.points().stream().mapToLong(RequestsIT::instructions).sum()
                         + background.stream()
                                 .mapToLong(row -> row.cost().instructions())
                                 .sum();
@@ -181,7 +181,7 @@ class RequestsIT {
         return counts.snapshots().get(0).threads().stream();
     }
 
-    private static long instructions(TestCounts test) {
+    private static long instructions(PointCounts test) {
         return test.first().instructions() + test.later().instructions();
     }
 

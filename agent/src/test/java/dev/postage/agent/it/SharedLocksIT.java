@@ -3,9 +3,9 @@ package dev.postage.agent.it;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.ItemCount;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.threads.ContendedProgram;
 import dev.postage.agent.threads.MovingLocksProgram;
 import dev.postage.agent.threads.SharedLockProgram;
@@ -100,7 +100,7 @@ class SharedLocksIT {
         String program = ContendedProgram.class.getName();
         Map<String, Long> counted = new MetricTotals(
                         measured(program, ContendedProgram.MESSAGES).quick().counts(folder))
-                .byMethod(SHARED, Checkpoint.Kind.LAST_END);
+                .byMethod(SHARED, Mark.Kind.LAST_END);
 
         assertThat(counted)
                 .isEqualTo(blockedWithoutAgent(program))
@@ -147,7 +147,7 @@ class SharedLocksIT {
 
     /** The JDK's own threads clean up after the program's collections. */
     private static Map<String, Long> items(MetricTotals totals, String label) {
-        return totals.snapshot(Checkpoint.Kind.EXIT).threads().stream()
+        return totals.snapshot(Mark.Kind.EXIT).threads().stream()
                 .filter(thread -> !thread.name().matches("Common-Cleaner|Reference Handler"))
                 .flatMap(thread -> thread.items().stream())
                 .filter(count ->

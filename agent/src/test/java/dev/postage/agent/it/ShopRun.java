@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.MetricCount;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.services.ShopServer;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.io.IOException;
@@ -51,10 +51,10 @@ final class ShopRun {
     }
 
     static Map<String, Row> rows(RawCounts counts) {
-        return counts.tests().stream().collect(Collectors.toMap(TestCounts::sourceName, ShopRun::row));
+        return counts.points().stream().collect(Collectors.toMap(PointCounts::sourceName, ShopRun::row));
     }
 
-    static Row row(TestCounts test) {
+    static Row row(PointCounts test) {
         return new Row(
                 test.runs(),
                 calls(test.first().extra()) + calls(test.later().extra()),

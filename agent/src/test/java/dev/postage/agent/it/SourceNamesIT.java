@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.postage.agent.counts.CountsReader;
-import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.PointCounts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class SourceNamesIT {
     @Test
     void namesKotlinFunctions() throws IOException {
         assertThat(count("", PACKAGE + "MangledNames").values())
-                .extracting(TestCounts::sourceName, test -> test.first().blocks())
+                .extracting(PointCounts::sourceName, test -> test.first().blocks())
                 .containsExactlyInAnyOrder(
                         tuple("is internal", 1L),
                         tuple("is well-defined", 2L),
@@ -53,7 +53,7 @@ class SourceNamesIT {
     @Test
     void countsKotestTestsButNotTheirContainers() throws IOException {
         String specs = PACKAGE + String.join(";" + PACKAGE, "FlatSpec", "NestedSpec", "StorySpec", "AnnotatedSpec");
-        Map<String, TestCounts> tests = count(",tree=on", "io.kotest.engine.launcher.MainKt", "--specs", specs);
+        Map<String, PointCounts> tests = count(",tree=on", "io.kotest.engine.launcher.MainKt", "--specs", specs);
         String makes = "FlatSpec.makes %d <\"gr\u00f6\u00dfe\"> #1";
         String nested = "NestedSpec.a till -- ";
         assertThat(tests)
@@ -87,7 +87,7 @@ class SourceNamesIT {
         ChildJvm.Ended compiled = java(
                 List.of("org.codehaus.groovy.tools.FileSystemCompiler", "-d", folder.toString(), source.toString()));
         assertThat(compiled.exitCode()).as(compiled.err()).isZero();
-        Map<String, TestCounts> tests =
+        Map<String, PointCounts> tests =
                 count("", "org.junit.platform.console.ConsoleLauncher", "execute", "-c", "TillSpec");
         String makes = "TillSpec.makes \"#n\" arrays\n";
         assertThat(tests).containsOnlyKeys("TillSpec.is inherited", makes);
@@ -95,17 +95,17 @@ class SourceNamesIT {
         assertOneMoreArray(tests.get(makes).lowest(), tests.get(makes).highest());
     }
 
-    private static void assertOneMoreArray(TestCounts.Cost less, TestCounts.Cost more) {
+    private static void assertOneMoreArray(PointCounts.Cost less, PointCounts.Cost more) {
         assertThat(more.blocks() - less.blocks()).isOne();
         assertThat(more.bytes() - less.bytes()).isEqualTo(80);
     }
 
-    private Map<String, TestCounts> count(String options, String... program) throws IOException {
+    private Map<String, PointCounts> count(String options, String... program) throws IOException {
         Path out = folder.resolve("run.counts");
         List<String> words = new ArrayList<>(List.of("-javaagent:" + ChildRun.AGENT + "=out=" + out + options));
         words.addAll(List.of(program));
         ChildJvm.Ended ended = java(words);
-        List<TestCounts> tests = CountsReader.read(out).tests();
+        List<PointCounts> tests = CountsReader.read(out).points();
         assertThat(tests).as(ended.out() + ended.err()).isNotEmpty();
         return tests.stream()
                 .collect(Collectors.toMap(

@@ -1,11 +1,11 @@
 package dev.postage.agent.it;
 
-import static dev.postage.agent.counts.Checkpoint.Kind.EXIT;
+import static dev.postage.agent.counts.Mark.Kind.EXIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.ItemCount;
-import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.PointCounts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,7 +93,7 @@ class SqlIT {
 
     /** Each unit executes the same statements. */
     private static void assertItemsOfPoint(MetricTotals totals) {
-        TestCounts unit = totals.counts().tests().get(0);
+        PointCounts unit = totals.counts().points().get(0);
         Map<String, Long> expected = expectedItems();
         expected.remove("select ? as elsewhere");
         expected.replaceAll((text, total) -> total / UNITS);
@@ -102,12 +102,12 @@ class SqlIT {
         assertThat(byText(unit.later())).isEqualTo(expected);
     }
 
-    private static Map<String, Long> byText(TestCounts.Cost cost) {
+    private static Map<String, Long> byText(PointCounts.Cost cost) {
         return cost.items().stream().collect(Collectors.toMap(ItemCount::item, ItemCount::value));
     }
 
     private static Stream<Long> testCosts(MetricTotals totals) {
-        TestCounts unit = totals.counts().tests().get(0);
+        PointCounts unit = totals.counts().points().get(0);
         return Stream.of(unit.first(), unit.later(), unit.lowest(), unit.highest())
                 .map(cost -> totals.value(STATEMENTS, cost.extra()));
     }

@@ -3,9 +3,9 @@ package dev.postage.agent.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,13 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class TestRowsIT {
     private static final String PROGRAM = "dev.postage.agent.traces.PointsProgram";
-    private static final TestCounts.Cost NOTHING = new TestCounts.Cost(0, 0, 0);
-    private static final TestCounts.Cost CHEAP = new TestCounts.Cost(7, 1, 24);
-    private static final TestCounts.Cost DEAR = new TestCounts.Cost(116, 10, 240);
+    private static final PointCounts.Cost NOTHING = new PointCounts.Cost(0, 0, 0);
+    private static final PointCounts.Cost CHEAP = new PointCounts.Cost(7, 1, 24);
+    private static final PointCounts.Cost DEAR = new PointCounts.Cost(116, 10, 240);
 
     private static final String[] MIXED = {"cheap", "outer", "recursive", "failing", "failing", "dear", "thread"};
 
-    private static Map<String, TestCounts> mixed;
+    private static Map<String, PointCounts> mixed;
 
     @TempDir
     private Path folder;
@@ -42,7 +42,7 @@ class TestRowsIT {
         assertThat(tests(List.of(), "cheap", "dear", "cheap", "cheap"))
                 .isEqualTo(Map.of(
                         "PointsProgram.cheap",
-                                test("PointsProgram", "cheap", 3, CHEAP, new TestCounts.Cost(14, 2, 48), CHEAP),
+                                test("PointsProgram", "cheap", 3, CHEAP, new PointCounts.Cost(14, 2, 48), CHEAP),
                         "PointsProgram.dear", once("PointsProgram", "dear", DEAR)));
     }
 
@@ -56,19 +56,24 @@ class TestRowsIT {
 
     @Test
     void countsADeliveryWithinATestForBoth() throws IOException {
-        Map<String, TestCounts> tests = tests(List.of("delivery=" + PROGRAM + "#handle"), "outer");
-        assertThat(tests.get("PointsProgram.outer").first()).isEqualTo(new TestCounts.Cost(19, 2, 48));
+        Map<String, PointCounts> tests = tests(List.of("delivery=" + PROGRAM + "#handle"), "outer");
+        assertThat(tests.get("PointsProgram.outer").first()).isEqualTo(new PointCounts.Cost(19, 2, 48));
         assertThat(tests.get("PointsProgram.handle").first()).isEqualTo(CHEAP);
         assertThat(tests.get("PointsProgram.cheap").first()).isEqualTo(CHEAP);
     }
 
-    private static TestCounts once(String type, String method, TestCounts.Cost cost) {
+    private static PointCounts once(String type, String method, PointCounts.Cost cost) {
         return test(type, method, 1, cost, NOTHING, NOTHING);
     }
 
-    private static TestCounts test(
-            String type, String method, long runs, TestCounts.Cost first, TestCounts.Cost later, TestCounts.Cost each) {
-        return new TestCounts(
+    private static PointCounts test(
+            String type,
+            String method,
+            long runs,
+            PointCounts.Cost first,
+            PointCounts.Cost later,
+            PointCounts.Cost each) {
+        return new PointCounts(
                 "dev.postage.agent.traces." + type,
                 new MethodName("dev.postage.agent.traces." + type, method, "()V"),
                 runs,
@@ -81,16 +86,16 @@ class TestRowsIT {
 
     @Test
     void countsRecursionOnce() {
-        TestCounts recursive = mixed.get("PointsProgram.recursive");
+        PointCounts recursive = mixed.get("PointsProgram.recursive");
         assertThat(recursive.runs()).isEqualTo(1);
-        assertThat(recursive.first()).isEqualTo(new TestCounts.Cost(22, 0, 0));
+        assertThat(recursive.first()).isEqualTo(new PointCounts.Cost(22, 0, 0));
     }
 
     @Test
     void saysWhichRunsAnExceptionHasEnded() {
-        TestCounts failing = mixed.get("PointsProgram.failing");
+        PointCounts failing = mixed.get("PointsProgram.failing");
         assertThat(List.of(failing.runs(), failing.thrown())).containsExactly(2L, 2L);
-        assertThat(failing.later()).isEqualTo(new TestCounts.Cost(2, 0, 0));
+        assertThat(failing.later()).isEqualTo(new PointCounts.Cost(2, 0, 0));
     }
 
     @Test
@@ -103,7 +108,7 @@ class TestRowsIT {
     @Test
     void keepsTheCountsOfAThreadWhole() throws IOException {
         RawCounts ended = counts(List.of(), "cheap", "exit");
-        assertThat(ended.tests()).extracting(test -> test.method().name()).containsExactly("cheap", "dear");
+        assertThat(ended.points()).extracting(test -> test.method().name()).containsExactly("cheap", "dear");
         assertThat(work(ended))
                 .isEqualTo(work(counts(List.of("apart=off"), "cheap", "exit")))
                 .isGreaterThan(100);
@@ -111,8 +116,8 @@ class TestRowsIT {
 
     @Test
     void tellsNothingApartInAJvmThatPostageStarts() throws IOException {
-        assertThat(counts(List.of("pin=on"), "cheap").tests()).isEmpty();
-        assertThat(counts(List.of("pin=on", "apart=on"), "cheap").tests()).hasSize(1);
+        assertThat(counts(List.of("pin=on"), "cheap").points()).isEmpty();
+        assertThat(counts(List.of("pin=on", "apart=on"), "cheap").points()).hasSize(1);
     }
 
     @Test
@@ -135,13 +140,13 @@ class TestRowsIT {
         return instructions;
     }
 
-    private Map<String, TestCounts> tests(List<String> options, String... methods) throws IOException {
+    private Map<String, PointCounts> tests(List<String> options, String... methods) throws IOException {
         return tests(counts(options, methods));
     }
 
-    private static Map<String, TestCounts> tests(RawCounts counts) {
-        Map<String, TestCounts> tests = new TreeMap<>();
-        counts.tests().forEach(test -> {
+    private static Map<String, PointCounts> tests(RawCounts counts) {
+        Map<String, PointCounts> tests = new TreeMap<>();
+        counts.points().forEach(test -> {
             String type = test.className();
             tests.put(
                     type.substring(type.lastIndexOf('.') + 1) + "."

@@ -3,9 +3,9 @@ package dev.postage.agent.it;
 import static dev.postage.agent.threads.ThreadCostsProgram.PASSES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountsReader;
-import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.Mark;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.threads.Costs;
 import dev.postage.agent.threads.LockCases;
 import dev.postage.agent.threads.ThreadCostsProgram;
@@ -41,7 +41,7 @@ class ThreadMetricsIT {
         MetricTotals totals = totals();
         assertStatedCosts(totals);
         assertKinds(totals);
-        assertThat(totals.byCaller("waits.micros", Checkpoint.Kind.EXIT))
+        assertThat(totals.byCaller("waits.micros", Mark.Kind.EXIT))
                 .containsEntry("WaitCases#parksAgainAfterAnEarlyWakeUp > LinkedBlockingQueue#poll", PASSES * 5_000L);
         // the threads that run and time virtual threads add nothing; the program's own pool forks once per pass
         assertThat(ofThreads(totals, "waits", "VirtualThread-.*|.*-delayScheduler"))
@@ -68,7 +68,7 @@ class ThreadMetricsIT {
                 .noneMatch(line -> line.contains("SKIPPED") || line.contains("not compilable"))
                 .anyMatch(line -> line.matches(".* [23] +" + HOT_METHOD + ".*"))
                 .anyMatch(line -> line.matches(".* 4 +" + HOT_METHOD + ".*"));
-        assertThat(totals().byMethod("locks", Checkpoint.Kind.EXIT))
+        assertThat(totals().byMethod("locks", Mark.Kind.EXIT))
                 .containsEntry("LockCases#nestedMonitors", 3L * (LockCases.HOT_CALLS + PASSES));
     }
 
@@ -87,10 +87,10 @@ class ThreadMetricsIT {
     /** The first call of each case is left out, because it loads classes. */
     private static void assertStatedCosts(MetricTotals totals) {
         Map<String, Costs> stated = statedCosts();
-        List<TestCounts> tests = totals.counts().tests();
-        assertThat(tests).map(TestCounts::sourceName).containsExactlyInAnyOrderElementsOf(stated.keySet());
+        List<PointCounts> tests = totals.counts().points();
+        assertThat(tests).map(PointCounts::sourceName).containsExactlyInAnyOrderElementsOf(stated.keySet());
         SoftAssertions softly = new SoftAssertions();
-        for (TestCounts test : tests) {
+        for (PointCounts test : tests) {
             byLabel(stated.get(test.sourceName()))
                     .forEach((label, expected) -> softly.assertThat(List.of(
                                     totals.value(label, test.lowest().extra()),
@@ -102,12 +102,12 @@ class ThreadMetricsIT {
     }
 
     private static void assertKinds(MetricTotals totals) {
-        assertThat(totals.items("waits.micros", Checkpoint.Kind.EXIT))
+        assertThat(totals.items("waits.micros", Mark.Kind.EXIT))
                 .containsEntry("Selector.select", PASSES * 3_000L)
                 .containsEntry("socket timeout", PASSES * 14_000L)
                 .containsEntry("Condition.await", PASSES * 2_000L)
                 .containsKeys("Thread.sleep", "Object.wait");
-        assertThat(totals.items("locks", Checkpoint.Kind.EXIT))
+        assertThat(totals.items("locks", Mark.Kind.EXIT))
                 .containsEntry("StampedLock", PASSES * 9L)
                 .containsKeys(
                         "synchronized",
@@ -117,7 +117,7 @@ class ThreadMetricsIT {
     }
 
     private static long ofThreads(MetricTotals totals, String label, String namePattern) {
-        return totals.snapshot(Checkpoint.Kind.EXIT).threads().stream()
+        return totals.snapshot(Mark.Kind.EXIT).threads().stream()
                 .filter(thread -> thread.name().matches(namePattern))
                 .flatMap(thread -> thread.methods().stream())
                 .mapToLong(method -> totals.value(label, method.extra()))

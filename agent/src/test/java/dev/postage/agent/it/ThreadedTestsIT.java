@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.entry;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.it.ShopRun.Row;
 import dev.postage.agent.services.ThreadedSuite;
 import java.io.IOException;
@@ -86,9 +86,9 @@ class ThreadedTestsIT {
         assertThat(ChildJvm.run(TestJdk.tested(), command, folder)).isEqualTo(new ChildJvm.Ended(0, "", ""));
         RawCounts counts = CountsReader.read(out);
         rows.putAll(ShopRun.rows(counts));
-        for (int i = 0; i < counts.tests().size(); i++) {
-            String test = counts.tests().get(i).sourceName();
-            counts.code().orElseThrow().tests().get(i).handedOver().ifPresent(work -> add(test, work));
+        for (int i = 0; i < counts.points().size(); i++) {
+            String test = counts.points().get(i).sourceName();
+            counts.code().orElseThrow().points().get(i).handedOver().ifPresent(work -> add(test, work));
         }
         return counts;
     }
@@ -105,7 +105,7 @@ class ThreadedTestsIT {
                         calls(work.highest())));
     }
 
-    private static long calls(TestCounts.Cost cost) {
+    private static long calls(PointCounts.Cost cost) {
         return ShopRun.calls(cost.extra());
     }
 

@@ -45,13 +45,13 @@ public record BlockedTime(List<Counts> samples, long messages) {
 
     /** Roughly the last three quarters, one by one; empty without a delivery point. */
     private static List<Counts> segments(Run run, long messages) {
-        NavigableMap<Long, Counts> checkpoints = run.activity().peers().checkpoints();
+        NavigableMap<Long, Counts> marks = run.activity().peers().marks();
         long shortest = Math.max(1, run.n() / 5);
         List<Counts> segments = new ArrayList<>();
-        Long start = checkpoints.ceilingKey(shortest);
-        for (long end : checkpoints.keySet()) {
+        Long start = marks.ceilingKey(shortest);
+        for (long end : marks.keySet()) {
             if (start != null && end - start >= shortest) {
-                segments.add(scaled(checkpoints.get(end).minus(checkpoints.get(start)), messages, end - start));
+                segments.add(scaled(marks.get(end).minus(marks.get(start)), messages, end - start));
                 start = end;
             }
         }

@@ -16,7 +16,7 @@ public final class Segments {
     private final Run run;
     private final long quarter;
 
-    /** The checkpoint that ends the deliveries which this run shares with one of half its size. */
+    /** The mark that ends the deliveries which this run shares with one of half its size. */
     private final long beforeHalf;
 
     private final long beforeEnd;
@@ -36,7 +36,7 @@ public final class Segments {
     static Exactness exactness(Run run) {
         Segments segments = new Segments(run);
         long quarter = segments.quarter;
-        if (!segments.hasCheckpoints(quarter, 2 * quarter, 3 * quarter)) {
+        if (!segments.hasMarks(quarter, 2 * quarter, 3 * quarter)) {
             return new Exactness.Once();
         }
         List<Tally> quarters = List.of(
@@ -60,8 +60,8 @@ public final class Segments {
         Segments larger = new Segments(runs.get(runs.size() - 1));
         return smaller.run.n() % 4 == 0
                 && larger.run.n() == 2 * smaller.run.n()
-                && smaller.hasSteadyCheckpoints()
-                && larger.hasSteadyCheckpoints()
+                && smaller.hasSteadyMarks()
+                && larger.hasSteadyMarks()
                 && larger.secondQuarter().agreesWith(larger.between(3 * larger.quarter, larger.beforeEnd))
                 && larger.surplusOfThirdQuarter().agreesWith(smaller.surplusOfThirdQuarter())
                 // the last delivery may differ from the others, for example by flushing a partial batch
@@ -69,15 +69,15 @@ public final class Segments {
                 && OutlierFilter.agreed(RunSet.of(runs));
     }
 
-    private boolean hasSteadyCheckpoints() {
-        return run.window().isPresent() && hasCheckpoints(quarter, beforeHalf, 3 * quarter, beforeEnd);
+    private boolean hasSteadyMarks() {
+        return run.window().isPresent() && hasMarks(quarter, beforeHalf, 3 * quarter, beforeEnd);
     }
 
-    private boolean hasCheckpoints(long... deliveries) {
+    private boolean hasMarks(long... deliveries) {
         return Arrays.stream(deliveries).allMatch(delivery -> run.beginnings().containsKey(delivery));
     }
 
-    /** Without its last delivery, after which there is no checkpoint. */
+    /** Without its last delivery, after which there is no mark. */
     private Tally secondQuarter() {
         return between(quarter, beforeHalf);
     }

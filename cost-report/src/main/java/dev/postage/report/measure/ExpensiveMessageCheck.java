@@ -131,17 +131,17 @@ final class ExpensiveMessageCheck implements RunCheck {
                 .orElse(0L);
     }
 
-    /** One-time work falls on only one side of a checkpoint, so the cheaper side decides. */
+    /** One-time work falls on only one side of a mark, so the cheaper side decides. */
     private static long effortAround(long earliest, Run run) {
         SortedMap<Long, Tally> later = run.beginnings().tailMap(earliest);
         long warmUp = Math.max(1, earliest / 10);
         if (later.isEmpty() || !run.beginnings().containsKey(warmUp)) {
             return 0;
         }
-        long checkpoint = later.firstKey();
+        long mark = later.firstKey();
         return Math.min(
-                perMessage(effortUpTo(checkpoint, run) - effortUpTo(warmUp, run), checkpoint - warmUp),
-                perMessage(effort(run) - effortUpTo(checkpoint, run), run.n() - checkpoint));
+                perMessage(effortUpTo(mark, run) - effortUpTo(warmUp, run), mark - warmUp),
+                perMessage(effort(run) - effortUpTo(mark, run), run.n() - mark));
     }
 
     private static long perMessage(long effort, long messages) {

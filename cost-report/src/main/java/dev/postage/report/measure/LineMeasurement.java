@@ -195,7 +195,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
     }
 
     private static CallTree afterWarmUp(Run run) {
-        return priced(run, run.activity().paths().betweenCheckpoints(false).without(CallPaths.LIMIT_REACHED));
+        return priced(run, run.activity().paths().betweenMarks(false).without(CallPaths.LIMIT_REACHED));
     }
 
     private CallTree difference(long smaller, long larger, List<String> classes)

@@ -73,16 +73,13 @@ record SizeMeasurement(ScenarioRunner runner, ScenarioPlan plan, RunSet largest,
 
     /** Whether, at the largest size, the messages after the first few already had exactly the steady cost. */
     private boolean isSteadyEarly() {
-        SortedMap<Long, Tally> checkpoints = largest.upper().beginnings();
-        if (!checkpoints.containsKey(FEW) || largest.messages() <= FEW) {
+        SortedMap<Long, Tally> marks = largest.upper().beginnings();
+        if (!marks.containsKey(FEW) || largest.messages() <= FEW) {
             return false;
         }
         long later = largest.upper().n() - FEW;
-        Counts early = largest.upper()
-                .measured()
-                .total()
-                .minus(checkpoints.get(FEW).total())
-                .exactPart();
+        Counts early =
+                largest.upper().measured().total().minus(marks.get(FEW).total()).exactPart();
         Counts steady = largest.steady().total().exactPart();
         return early.map(value -> value * largest.messages()).equals(steady.map(value -> value * later));
     }

@@ -47,7 +47,7 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
             return Optional.empty();
         }
         Run larger = runs.runByLine(2 * messages, List.of(), messages);
-        CallTree tree = larger.activity().paths().betweenCheckpoints(false).without(CallPaths.LIMIT_REACHED);
+        CallTree tree = larger.activity().paths().betweenMarks(false).without(CallPaths.LIMIT_REACHED);
         if (!larger.whole().minus(smaller.whole()).agreesWith(tree.byMethod())) {
             return Optional.empty();
         }

@@ -4,8 +4,8 @@ import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.OwnResource;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.code.changes.MainResources;
 import dev.postage.report.code.changes.ProjectCode;
@@ -85,7 +85,7 @@ final class CodeReader {
     }
 
     /** Adds what a JVM ran, after its classes. Returns a function that names the details of a test in that JVM. */
-    BiFunction<TestCounts, CodeCounts.Details, TestDetails> add(
+    BiFunction<PointCounts, CodeCounts.Point, TestDetails> add(
             RawCounts counts, CodeCounts code, CountsDecoder decoder) {
         addExecuted(counts);
         List<MethodKey> units = code.units().stream().map(this::key).toList();
@@ -120,7 +120,7 @@ final class CodeReader {
         }
     }
 
-    private static List<TestDetails.Use> uses(CodeCounts.Details details, List<MethodKey> units) {
+    private static List<TestDetails.Use> uses(CodeCounts.Point details, List<MethodKey> units) {
         return details.uses().stream()
                 .map(use -> new TestDetails.Use(
                         units.get(use.unit()), new Counts(use.instructions(), use.blocks(), use.bytes()), false))

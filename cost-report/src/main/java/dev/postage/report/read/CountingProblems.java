@@ -38,7 +38,7 @@ final class CountingProblems {
                 // the agent has named the tests that such a problem affects
                 .filter(problem -> !separable || !problem.isTransient())
                 .toList()));
-        List<CodeCounts.Details> tests = counts.code().map(CodeCounts::tests).orElse(List.of());
+        List<CodeCounts.Point> tests = counts.code().map(CodeCounts::points).orElse(List.of());
         for (int i = 0; i < tests.size(); i++) {
             MethodKey row = rows.get(i).method();
             RowProblem.of(tests.get(i)).ifPresent(problem -> leftOut.put(row, problem));

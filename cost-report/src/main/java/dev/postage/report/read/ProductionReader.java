@@ -2,9 +2,9 @@ package dev.postage.report.read;
 
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.RawCounts;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.report.code.classes.MethodCode;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.suite.RowDetails;
@@ -41,7 +41,7 @@ import java.util.stream.Collectors;
  * @param names from {@link CodeReader#add}
  */
 record ProductionReader(
-        RawCounts counts, CountsDecoder decoder, BiFunction<TestCounts, CodeCounts.Details, TestDetails> names) {
+        RawCounts counts, CountsDecoder decoder, BiFunction<PointCounts, CodeCounts.Point, TestDetails> names) {
     /** The method of a suspend lambda, which is what a Kotest test is. */
     private static final String KOTEST_BODY = "invokeSuspend";
 
@@ -50,17 +50,17 @@ record ProductionReader(
         List<TestCost> all = new ArrayList<>();
         for (int index = 0; index < rows.size(); index++) {
             TestCost row = rows.get(index);
-            ProductionCounts.Scaffolding work = production.tests().get(index);
+            ProductionCounts.Scaffolding work = production.points().get(index);
             all.add(
                     row.lacksHandedOver() || row.isUnmetered()
                             ? row
-                            : without(row, counts.tests().get(index), work));
+                            : without(row, counts.points().get(index), work));
         }
         Function<TestCost, String> topClass = row -> row.method().className().split("\\$", 2)[0];
         Map<String, List<TestCost>> byClass = rows.stream().collect(Collectors.groupingBy(topClass));
-        Set<String> specs = counts.tests().stream()
+        Set<String> specs = counts.points().stream()
                 .filter(test -> test.method().name().equals(KOTEST_BODY))
-                .map(TestCounts::className)
+                .map(PointCounts::className)
                 .collect(Collectors.toSet());
         for (ProductionCounts.SetUp setUp : production.setUps()) {
             if (setUp.details().problem().isEmpty()) {
@@ -85,7 +85,7 @@ record ProductionReader(
     }
 
     private TestCost row(ProductionCounts.SetUp setUp, String suffix) {
-        TestCounts test = setUp.counts();
+        PointCounts test = setUp.counts();
         String declaring = test.method().className();
         boolean ofSuperclass = test.sourceName().equals("<init>") && !declaring.equals(test.className());
         String name = test.sourceName() + (ofSuperclass ? " of " + SourceNames.withoutPackage(declaring) : "") + suffix;
@@ -99,10 +99,10 @@ record ProductionReader(
         return without(whole, test, setUp.scaffolding());
     }
 
-    private TestCost without(TestCost row, TestCounts test, ProductionCounts.Scaffolding work) {
+    private TestCost without(TestCost row, PointCounts test, ProductionCounts.Scaffolding work) {
         TestDetails details = row.details().orElseThrow();
         List<TestDetails.Use> leftOut = names.apply(
-                        test, new CodeCounts.Details(work.first(), work.later(), work.uses(), 0, ""))
+                        test, new CodeCounts.Point(work.first(), work.later(), work.uses(), 0, ""))
                 .uses();
         RunCosts first = RowReader.single(minus(row.first().total(), decoder.of(work.first())));
         return row.with(

@@ -19,7 +19,7 @@ record RowProblem(Kind kind, String reason) {
     }
 
     /** Empty if the test has none. Damage on another thread leaves the counts of its own thread intact. */
-    static Optional<RowProblem> of(CodeCounts.Details details) {
+    static Optional<RowProblem> of(CodeCounts.Point details) {
         if (!details.problem().isEmpty()) {
             return Optional.of(decode(details.problem()));
         }

@@ -1,8 +1,8 @@
 package dev.postage.report.read;
 
 import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.report.cost.suite.HandedOverCost;
 import dev.postage.report.cost.suite.RowDetails;
 import dev.postage.report.cost.suite.RowKind;
@@ -32,41 +32,41 @@ final class RowReader {
 
     private final RawCounts counts;
     private final CountsDecoder decoder;
-    private final Optional<BiFunction<TestCounts, CodeCounts.Details, TestDetails>> names;
+    private final Optional<BiFunction<PointCounts, CodeCounts.Point, TestDetails>> names;
 
     /** The tests by their class and source name. */
-    private final Map<List<String>, List<TestCounts>> namesakes;
+    private final Map<List<String>, List<PointCounts>> namesakes;
 
     /** @param names from {@link CodeReader#add}; empty if the file has no code */
     RowReader(
             RawCounts counts,
             CountsDecoder decoder,
-            Optional<BiFunction<TestCounts, CodeCounts.Details, TestDetails>> names) {
+            Optional<BiFunction<PointCounts, CodeCounts.Point, TestDetails>> names) {
         this.counts = counts;
         this.decoder = decoder;
         this.names = names;
-        this.namesakes = counts.tests().stream()
+        this.namesakes = counts.points().stream()
                 .collect(Collectors.groupingBy(test -> List.of(test.className(), test.sourceName())));
     }
 
     /** One row for each test, in their order. */
     List<TestCost> read() {
-        return IntStream.range(0, counts.tests().size()).mapToObj(this::row).toList();
+        return IntStream.range(0, counts.points().size()).mapToObj(this::row).toList();
     }
 
     private TestCost row(int index) {
-        TestCounts test = counts.tests().get(index);
+        PointCounts test = counts.points().get(index);
         RowDetails row = ServiceRowReader.row(counts, index, decoder);
         MethodKey method = MethodKey.normalised(
                 test.className(), uniqueName(test), test.method().descriptor());
         RunCosts first = row.continued() ? RunCosts.NONE : single(decoder.of(test.first()));
-        Optional<CodeCounts.Details> code = counts.code().map(all -> all.tests().get(index));
+        Optional<CodeCounts.Point> code = counts.code().map(all -> all.points().get(index));
         TestCost own = new TestCost(
                 new RowName(method, test.method().name()),
                 new RowRuns(test.thrown(), first, later(test, decoder)),
                 code.map(raw -> names.orElseThrow().apply(test, raw)),
                 row);
-        return code.flatMap(CodeCounts.Details::handedOver)
+        return code.flatMap(CodeCounts.Point::handedOver)
                 .map(work -> withHandedOver(own, work, names.orElseThrow().apply(test, work.details())))
                 .orElse(own);
     }
@@ -95,7 +95,7 @@ final class RowReader {
         return new RunCosts(1, cost, range, range);
     }
 
-    static Optional<RunCosts> later(TestCounts test, CountsDecoder decoder) {
+    static Optional<RunCosts> later(PointCounts test, CountsDecoder decoder) {
         if (test.runs() <= 1) {
             return Optional.empty();
         }
@@ -106,13 +106,13 @@ final class RowReader {
     /**
      * Spock lets features share a name. All but the first are numbered, so that they do not count as runs of one test.
      */
-    private String uniqueName(TestCounts test) {
+    private String uniqueName(PointCounts test) {
         String name = test.sourceName();
         if (name.equals(test.method().name())) {
             return name;
         }
         long earlier = namesakes.get(List.of(test.className(), name)).stream()
-                .map(TestCounts::method)
+                .map(PointCounts::method)
                 .filter(other -> other.descriptor().equals(test.method().descriptor()))
                 .filter(other -> BY_POSITION.compare(other.name(), test.method().name()) < 0)
                 .count();

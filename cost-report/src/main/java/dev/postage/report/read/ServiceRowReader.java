@@ -2,9 +2,9 @@ package dev.postage.report.read;
 
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.HandlerRow;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.report.cost.suite.HandedOverCost;
 import dev.postage.report.cost.suite.ProcessCost;
 import dev.postage.report.cost.suite.RowDetails;
@@ -36,7 +36,7 @@ final class ServiceRowReader {
         if (counts.service().isEmpty()) {
             return RowDetails.TEST;
         }
-        TestCounts named = counts.tests().get(index);
+        PointCounts named = counts.points().get(index);
         boolean failed = named.className().isEmpty() && named.sourceName().endsWith(ServiceCounts.FAILED);
         // a handler's runs are judged as requests, unlike those that are nested in a test
         boolean handler = named.className().isEmpty() && HandlerRow.is(named.sourceName());
@@ -71,7 +71,7 @@ final class ServiceRowReader {
 
     /** Whether the JVM has run tests, or has loaded test classes and so may have been about to. */
     static boolean runsTests(RawCounts counts) {
-        return IntStream.range(0, counts.tests().size()).anyMatch(index -> kind(counts, index) == RowKind.TEST)
+        return IntStream.range(0, counts.points().size()).anyMatch(index -> kind(counts, index) == RowKind.TEST)
                 || counts.code().stream()
                         .flatMap(code -> code.classFiles().stream())
                         .anyMatch(CodeCounts.ClassFile::ofTests);

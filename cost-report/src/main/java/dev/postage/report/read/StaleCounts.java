@@ -41,7 +41,7 @@ final class StaleCounts {
 
     void add(Path file, RawCounts counts) throws IOException {
         Set<String> tests = new HashSet<>();
-        counts.tests().forEach(test -> tests.add(test.className() + "." + test.sourceName()));
+        counts.points().forEach(test -> tests.add(test.className() + "." + test.sourceName()));
         Map<String, Set<Long>> versions = new HashMap<>();
         FileTime written = Files.getLastModifiedTime(file);
         boolean recompiled = false;

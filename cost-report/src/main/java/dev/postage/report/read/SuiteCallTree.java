@@ -1,12 +1,12 @@
 package dev.postage.report.read;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PathCounts;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTreeBuilder;
 import dev.postage.report.runs.CountsDecoder;
@@ -24,9 +24,9 @@ final class SuiteCallTree {
     private SuiteCallTree() {}
 
     static void add(RawCounts counts, CallTreeBuilder builder) {
-        Map<MethodName, MethodKey> tests = counts.tests().stream()
+        Map<MethodName, MethodKey> tests = counts.points().stream()
                 .collect(Collectors.groupingBy(
-                        TestCounts::method, Collectors.collectingAndThen(Collectors.toList(), SuiteCallTree::frame)));
+                        PointCounts::method, Collectors.collectingAndThen(Collectors.toList(), SuiteCallTree::frame)));
         CountsDecoder decoder = new CountsDecoder(counts);
         // one key for each method, because normalising a name is slow, and a million paths would each keep a copy
         List<MethodKey> keys = counts.paths().isEmpty()
@@ -35,12 +35,12 @@ final class SuiteCallTree {
                         .map(method -> tests.containsKey(method) ? tests.get(method) : CountsDecoder.key(method))
                         .toList();
         for (PathCounts paths : counts.paths()) {
-            int root = root(paths.thread(), counts.tests(), tests)
+            int root = root(paths.thread(), counts.points(), tests)
                     .map(frame -> builder.call(-1, frame))
                     .orElse(OUTSIDE);
             int[] nodes = new int[paths.size()];
             for (int i = 0; i < nodes.length; i++) {
-                MethodCounts found = paths.at(i, Checkpoint.Kind.EXIT);
+                MethodCounts found = paths.at(i, Mark.Kind.EXIT);
                 nodes[i] = OUTSIDE;
                 if (found.method() != PathCounts.LIMIT_REACHED) {
                     MethodName method = counts.methods().get(found.method());
@@ -58,7 +58,7 @@ final class SuiteCallTree {
     }
 
     /** The frame of the row that a thread stands for, if any. What a listener hands over joins the frame of its method. */
-    private static Optional<MethodKey> root(String thread, List<TestCounts> tests, Map<MethodName, MethodKey> frames) {
+    private static Optional<MethodKey> root(String thread, List<PointCounts> tests, Map<MethodName, MethodKey> frames) {
         if (!thread.startsWith(ServiceCounts.THREAD_PREFIX)) {
             return Optional.empty();
         }
@@ -71,7 +71,7 @@ final class SuiteCallTree {
     }
 
     /** The frame of a method has its source name, unless it is a lambda that is the body of several tests. */
-    private static MethodKey frame(List<TestCounts> tests) {
+    private static MethodKey frame(List<PointCounts> tests) {
         MethodName method = tests.get(0).method();
         String name = tests.get(0).sourceName();
         return tests.stream().allMatch(test -> test.sourceName().equals(name))

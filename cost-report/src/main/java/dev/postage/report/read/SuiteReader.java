@@ -5,10 +5,10 @@ import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsFormatException;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.RepeatedCall;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.report.code.changes.ProjectCode;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.suite.BeyondRows;
@@ -220,7 +220,7 @@ public final class SuiteReader {
 
     /** Returns the rows of the file's tests, with their scaffolding. */
     private List<TestCost> addRows(RawCounts counts, CountsDecoder decoder, boolean hasMainCode) {
-        Optional<BiFunction<TestCounts, CodeCounts.Details, TestDetails>> details =
+        Optional<BiFunction<PointCounts, CodeCounts.Point, TestDetails>> details =
                 counts.code().map(recorded -> code.add(counts, recorded, decoder));
         List<TestCost> rows = new RowReader(counts, decoder, details).read();
         for (TestCost row : rows) {

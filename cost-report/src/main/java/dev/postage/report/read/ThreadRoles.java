@@ -1,6 +1,6 @@
 package dev.postage.report.read;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
@@ -24,9 +24,9 @@ final class ThreadRoles {
 
     ThreadRoles(RawCounts counts, List<ThreadCounts> threads) {
         this.counts = counts;
-        this.tests = IntStream.range(0, counts.tests().size())
+        this.tests = IntStream.range(0, counts.points().size())
                 .filter(index -> ServiceRowReader.kind(counts, index) == RowKind.TEST)
-                .mapToObj(index -> counts.tests().get(index).method())
+                .mapToObj(index -> counts.points().get(index).method())
                 .collect(Collectors.toSet());
         this.testPools =
                 threads.stream().filter(this::ranTest).map(ThreadRoles::pool).collect(Collectors.toSet());
@@ -35,7 +35,7 @@ final class ThreadRoles {
     /** None for a snapshot of a JVM that is still running. */
     static List<ThreadCounts> threadsAtExit(RawCounts counts) {
         return counts.snapshots().stream()
-                .filter(snapshot -> snapshot.checkpoint().kind() == Checkpoint.Kind.EXIT)
+                .filter(snapshot -> snapshot.mark().kind() == Mark.Kind.EXIT)
                 .flatMap(snapshot -> snapshot.threads().stream())
                 .toList();
     }

@@ -1,7 +1,7 @@
 package dev.postage.report.runs;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.HandlerRow;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.RawCounts;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class CallPaths {
      * @param byThread whether each path starts with the name of its thread, with <code>#</code> in place of numbers
      */
     public CallTree measured(boolean byThread) {
-        return window ? betweenCheckpoints(byThread) : whole(byThread);
+        return window ? betweenMarks(byThread) : whole(byThread);
     }
 
     /**
@@ -53,12 +53,11 @@ public final class CallPaths {
      *
      * @param byThread as in {@link #measured}
      */
-    public CallTree betweenCheckpoints(boolean byThread) {
+    public CallTree betweenMarks(boolean byThread) {
         return tree(
                 threads,
                 byThread,
-                (paths, path) ->
-                        at(paths, path, Checkpoint.Kind.LAST_END).minus(at(paths, path, Checkpoint.Kind.FIRST_BEGIN)));
+                (paths, path) -> at(paths, path, Mark.Kind.LAST_END).minus(at(paths, path, Mark.Kind.FIRST_BEGIN)));
     }
 
     /**
@@ -67,7 +66,7 @@ public final class CallPaths {
      * @param byThread as in {@link #measured}
      */
     public CallTree whole(boolean byThread) {
-        return tree(threads, byThread, (paths, path) -> at(paths, path, Checkpoint.Kind.EXIT));
+        return tree(threads, byThread, (paths, path) -> at(paths, path, Mark.Kind.EXIT));
     }
 
     /** The same for the threads that hold the work of a row. */
@@ -75,7 +74,7 @@ public final class CallPaths {
         List<PathCounts> named = threads.stream()
                 .filter(paths -> HandlerRow.includes(row, paths.thread()))
                 .toList();
-        return tree(named, false, (paths, path) -> at(paths, path, Checkpoint.Kind.EXIT));
+        return tree(named, false, (paths, path) -> at(paths, path, Mark.Kind.EXIT));
     }
 
     private CallTree tree(List<PathCounts> selected, boolean byThread, BiFunction<PathCounts, Integer, Counts> counts) {
@@ -97,20 +96,20 @@ public final class CallPaths {
     }
 
     private MethodKey method(PathCounts paths, int path) {
-        int method = paths.at(path, Checkpoint.Kind.EXIT).method();
+        int method = paths.at(path, Mark.Kind.EXIT).method();
         return method == PathCounts.LIMIT_REACHED ? LIMIT_REACHED : methods.get(method);
     }
 
-    private Counts at(PathCounts paths, int path, Checkpoint.Kind checkpoint) {
-        return decoder.of(paths.at(path, checkpoint));
+    private Counts at(PathCounts paths, int path, Mark.Kind mark) {
+        return decoder.of(paths.at(path, mark));
     }
 
-    /** The sum over all paths at a checkpoint. Like any other sum, it is rejected if it is out of range. */
-    Counts total(Checkpoint.Kind checkpoint) throws RunException {
+    /** The sum over all paths at a mark. Like any other sum, it is rejected if it is out of range. */
+    Counts total(Mark.Kind mark) throws RunException {
         Counts total = Counts.ZERO;
         for (PathCounts paths : threads) {
             for (int i = 0; i < paths.size(); i++) {
-                total = SnapshotSums.inRange(total.plus(SnapshotSums.inRange(at(paths, i, checkpoint))));
+                total = SnapshotSums.inRange(total.plus(SnapshotSums.inRange(at(paths, i, mark))));
             }
         }
         return MethodEntries.removedFrom(total);

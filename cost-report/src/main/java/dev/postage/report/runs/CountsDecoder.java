@@ -5,9 +5,9 @@ import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.runs.time.InstructionWork;
 import dev.postage.report.runs.time.Work;
@@ -95,7 +95,7 @@ public final class CountsDecoder {
     }
 
     /** What a test or listener cost, with its {@link Items}. */
-    public Counts of(TestCounts.Cost cost) {
+    public Counts of(PointCounts.Cost cost) {
         return new Counts(cost.instructions(), cost.blocks(), cost.bytes(), labelled(cost.extra()))
                 .plus(items(cost.items()));
     }

@@ -1,9 +1,9 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.ServiceCounts.Kind;
-import dev.postage.agent.counts.TestCounts;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,7 +28,7 @@ public record HandledRequests(long requests, long failures, Counts first, long i
         CountsDecoder decoder = new CountsDecoder(counts);
         List<ServiceCounts.Row> rows = counts.service().map(ServiceCounts::rows).orElse(List.of());
         for (int i = 0; i < rows.size(); i++) {
-            TestCounts test = counts.tests().get(i);
+            PointCounts test = counts.points().get(i);
             Kind kind = rows.get(i).kind();
             if (kind != Kind.TEST && kind != Kind.JOB) {
                 long instructions = test.first().instructions() + test.later().instructions();
@@ -41,7 +41,7 @@ public record HandledRequests(long requests, long failures, Counts first, long i
     }
 
     /** The name of the row that a test of a counts file has. */
-    public static String name(TestCounts test) {
+    public static String name(PointCounts test) {
         return test.className().isEmpty() ? test.sourceName() : test.className() + "." + test.sourceName();
     }
 

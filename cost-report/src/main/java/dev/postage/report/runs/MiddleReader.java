@@ -1,6 +1,6 @@
 package dev.postage.report.runs;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
 import java.util.Optional;
@@ -27,9 +27,9 @@ final class MiddleReader {
     Optional<Middle> of(long n, Snapshot lastEnd, Snapshot exit) throws RunException {
         long first = n / 4;
         long last = n - (n + 3) / 4;
-        Optional<Snapshot> begin = sums.find(Checkpoint.Kind.DELIVERY_END, first);
-        Optional<Snapshot> half = sums.find(Checkpoint.Kind.DELIVERY_END, n / 2 - 1);
-        Optional<Snapshot> end = sums.find(Checkpoint.Kind.DELIVERY_END, last);
+        Optional<Snapshot> begin = sums.find(Mark.Kind.DELIVERY_END, first);
+        Optional<Snapshot> half = sums.find(Mark.Kind.DELIVERY_END, n / 2 - 1);
+        Optional<Snapshot> end = sums.find(Mark.Kind.DELIVERY_END, last);
         if (begin.isEmpty() || half.isEmpty() || end.isEmpty() || first >= last) {
             return Optional.empty();
         }

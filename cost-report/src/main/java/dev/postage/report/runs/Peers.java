@@ -1,7 +1,7 @@
 package dev.postage.report.runs;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
@@ -17,11 +17,11 @@ import java.util.TreeMap;
  * How long one JVM waited for its peers, and the options of its sockets. Times are read from a real clock, so they are kept
  * apart from the counts, where they would spoil every comparison.
  *
- * @param checkpoints the {@link Items} of the selected threads since the JVM started, by the number of deliveries that had ended;
+ * @param marks the {@link Items} of the selected threads since the JVM started, by the number of deliveries that had ended;
  *     without a delivery point, only at the exit
  * @param microsElsewhere how long the other threads waited during the later deliveries; 0 without a delivery point
  */
-public record Peers(NavigableMap<Long, Counts> checkpoints, long microsElsewhere) {
+public record Peers(NavigableMap<Long, Counts> marks, long microsElsewhere) {
     /** For a run of which nothing is known. */
     public static final Peers NONE = new Peers(new TreeMap<>(), 0);
 
@@ -30,7 +30,7 @@ public record Peers(NavigableMap<Long, Counts> checkpoints, long microsElsewhere
     private static final Set<String> LABELS = Set.of(MICROS, "sql.micros", OPTIONS);
 
     public Peers {
-        checkpoints = Collections.unmodifiableNavigableMap(new TreeMap<>(checkpoints));
+        marks = Collections.unmodifiableNavigableMap(new TreeMap<>(marks));
     }
 
     /** Whether a label in a counts file belongs here, and not among the counts. */
@@ -38,23 +38,23 @@ public record Peers(NavigableMap<Long, Counts> checkpoints, long microsElsewhere
         return LABELS.contains(label);
     }
 
-    /** @param hasCheckpoints whether the run of {@code n} deliveries has a delivery point */
-    static Peers of(RawCounts file, ThreadFilter filter, long n, boolean hasCheckpoints) {
-        NavigableMap<Long, Counts> checkpoints = new TreeMap<>();
+    /** @param hasMarks whether the run of {@code n} deliveries has a delivery point */
+    static Peers of(RawCounts file, ThreadFilter filter, long n, boolean hasMarks) {
+        NavigableMap<Long, Counts> marks = new TreeMap<>();
         NavigableMap<Long, Long> elsewhere = new TreeMap<>();
         for (Snapshot snapshot : file.snapshots()) {
-            Checkpoint checkpoint = snapshot.checkpoint();
-            if (hasCheckpoints != (checkpoint.kind() == Checkpoint.Kind.EXIT)) {
-                long ended = checkpoint.kind() == Checkpoint.Kind.FIRST_BEGIN ? 0 : checkpoint.delivery();
+            Mark mark = snapshot.mark();
+            if (hasMarks != (mark.kind() == Mark.Kind.EXIT)) {
+                long ended = mark.kind() == Mark.Kind.FIRST_BEGIN ? 0 : mark.delivery();
                 List<ThreadCounts> selected = snapshot.threads().stream()
                         .filter(thread -> filter.includes(thread.name()))
                         .toList();
                 Counts own = items(file, selected);
-                checkpoints.put(hasCheckpoints ? ended : n, own);
+                marks.put(hasMarks ? ended : n, own);
                 elsewhere.put(ended, items(file, snapshot.threads()).extra(MICROS) - own.extra(MICROS));
             }
         }
-        return new Peers(checkpoints, growth(elsewhere.tailMap(n / 5, true)));
+        return new Peers(marks, growth(elsewhere.tailMap(n / 5, true)));
     }
 
     private static long growth(NavigableMap<Long, Long> totals) {
@@ -83,9 +83,7 @@ public record Peers(NavigableMap<Long, Counts> checkpoints, long microsElsewhere
 
     /** The items of all deliveries. */
     public Counts total() {
-        return checkpoints.isEmpty()
-                ? Counts.ZERO
-                : checkpoints.lastEntry().getValue().minus(checkpoints.getOrDefault(0L, Counts.ZERO));
+        return marks.isEmpty() ? Counts.ZERO : marks.lastEntry().getValue().minus(marks.getOrDefault(0L, Counts.ZERO));
     }
 
     /** The fingerprint's entry {@link Observations#SOCKET_OPTIONS}; empty if the deliveries used no connection. */

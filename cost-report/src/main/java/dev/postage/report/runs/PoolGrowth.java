@@ -89,7 +89,7 @@ public final class PoolGrowth {
                 counts.snapshots(),
                 counts.paths(),
                 counts.deliverers(),
-                counts.tests(),
+                counts.points(),
                 counts.metrics(),
                 later.live(),
                 counts.mixes(),

@@ -1,7 +1,7 @@
 package dev.postage.report.runs;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.Handovers;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.Snapshot;
@@ -59,15 +59,15 @@ final class RunReader {
             throw wrongDeliveries();
         }
         Snapshot begin = snapshots
-                .find(Checkpoint.Kind.FIRST_BEGIN, 1)
+                .find(Mark.Kind.FIRST_BEGIN, 1)
                 .orElseThrow(() -> new RunException(
                         Reason.NO_WINDOW,
                         "the counts file has " + n
                                 + " deliveries but does not mark the start of the first. Run the scenario with"
                                 + " the agent from this release of Postage"));
         Snapshot end = snapshots
-                .find(Checkpoint.Kind.LAST_END, n)
-                .or(() -> snapshots.find(Checkpoint.Kind.DELIVERY_END, n))
+                .find(Mark.Kind.LAST_END, n)
+                .or(() -> snapshots.find(Mark.Kind.DELIVERY_END, n))
                 .orElseThrow(() -> new RunException(
                         Reason.NO_WINDOW,
                         "delivery " + n
@@ -88,9 +88,9 @@ final class RunReader {
     private SortedMap<Long, Tally> beginnings(Snapshot begin) throws RunException {
         TreeMap<Long, Tally> beginnings = new TreeMap<>();
         for (Snapshot snapshot : counts.snapshots()) {
-            Checkpoint checkpoint = snapshot.checkpoint();
-            if (checkpoint.kind() == Checkpoint.Kind.DELIVERY_END && checkpoint.delivery() < n) {
-                beginnings.put(checkpoint.delivery(), snapshots.window(begin, snapshot));
+            Mark mark = snapshot.mark();
+            if (mark.kind() == Mark.Kind.DELIVERY_END && mark.delivery() < n) {
+                beginnings.put(mark.delivery(), snapshots.window(begin, snapshot));
             }
         }
         return beginnings;
@@ -121,22 +121,21 @@ final class RunReader {
         Snapshot end = all.get(1);
         try {
             return Optional.of(new LoopIterations(
-                    end.checkpoint().delivery() - begin.checkpoint().delivery() + 1, snapshots.window(begin, end)));
+                    end.mark().delivery() - begin.mark().delivery() + 1, snapshots.window(begin, end)));
         } catch (RunException e) {
             // other threads went on while the counters were copied, which does not affect the counts of the whole run
             return Optional.empty();
         }
     }
 
-    private SortedMap<Long, Handovers> handovers(Snapshot exit, boolean hasCheckpoints) {
+    private SortedMap<Long, Handovers> handovers(Snapshot exit, boolean hasMarks) {
         TreeMap<Long, Handovers> handovers = new TreeMap<>();
         for (Snapshot snapshot : counts.snapshots()) {
-            if (hasCheckpoints && snapshot.checkpoint().kind() == Checkpoint.Kind.DELIVERY_END) {
-                handovers.put(snapshot.checkpoint().delivery(), snapshot.handovers());
+            if (hasMarks && snapshot.mark().kind() == Mark.Kind.DELIVERY_END) {
+                handovers.put(snapshot.mark().delivery(), snapshot.handovers());
             }
         }
-        Snapshot last =
-                hasCheckpoints ? snapshots.find(Checkpoint.Kind.LAST_END, n).orElse(exit) : exit;
+        Snapshot last = hasMarks ? snapshots.find(Mark.Kind.LAST_END, n).orElse(exit) : exit;
         handovers.put(n, last.handovers());
         return handovers;
     }
@@ -147,9 +146,9 @@ final class RunReader {
         if (paths.isEmpty()) {
             return paths;
         }
-        requireEqual(paths.total(Checkpoint.Kind.EXIT), whole.total());
+        requireEqual(paths.total(Mark.Kind.EXIT), whole.total());
         if (window.isPresent()) {
-            Counts between = paths.total(Checkpoint.Kind.LAST_END).minus(paths.total(Checkpoint.Kind.FIRST_BEGIN));
+            Counts between = paths.total(Mark.Kind.LAST_END).minus(paths.total(Mark.Kind.FIRST_BEGIN));
             requireEqual(between, window.get().total());
         }
         return paths;
@@ -180,7 +179,7 @@ final class RunReader {
 
     private Snapshot exit() throws RunException {
         List<Snapshot> all = counts.snapshots();
-        if (all.isEmpty() || all.get(all.size() - 1).checkpoint().kind() != Checkpoint.Kind.EXIT) {
+        if (all.isEmpty() || all.get(all.size() - 1).mark().kind() != Mark.Kind.EXIT) {
             throw new RunException(
                     Reason.INCONSISTENT,
                     "the counts file is incomplete: it has no snapshot of the JVM's exit. Run the scenario again");

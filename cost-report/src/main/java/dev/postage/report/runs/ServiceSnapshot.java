@@ -54,7 +54,7 @@ public record ServiceSnapshot(
             List<ThreadCounts> own = all.threads().stream()
                     .filter(thread -> HandlerRow.includes(row, thread.name()))
                     .toList();
-            work.put(row, new RowWork(sums.tally(new Snapshot(all.checkpoint(), own)), Peers.items(counts, own)));
+            work.put(row, new RowWork(sums.tally(new Snapshot(all.mark(), own)), Peers.items(counts, own)));
         }
         return new ServiceSnapshot(
                 process, handled, work, timers(counts, all), UncountedRuns.in(counts), OwnCalls.in(counts, all));
@@ -64,7 +64,7 @@ public record ServiceSnapshot(
         List<ServiceCounts.Row> rows = counts.service().map(ServiceCounts::rows).orElse(List.of());
         Stream<Counts> jobs = IntStream.range(0, rows.size())
                 .filter(row -> rows.get(row).kind() == ServiceCounts.Kind.JOB)
-                .mapToObj(counts.tests()::get)
+                .mapToObj(counts.points()::get)
                 .flatMap(job -> Stream.of(job.first(), job.later()))
                 .map(cost -> new Counts(cost.instructions(), cost.blocks(), cost.bytes()));
         Stream<Counts> threads = all.threads().stream()

@@ -1,6 +1,6 @@
 package dev.postage.report.runs;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
@@ -46,10 +46,10 @@ final class SnapshotSums {
         this.work = work;
     }
 
-    /** The snapshot that was taken at this checkpoint, if there is one. */
-    Optional<Snapshot> find(Checkpoint.Kind kind, long delivery) {
+    /** The snapshot that was taken at this mark, if there is one. */
+    Optional<Snapshot> find(Mark.Kind kind, long delivery) {
         return snapshots.stream()
-                .filter(snapshot -> snapshot.checkpoint().equals(new Checkpoint(kind, delivery)))
+                .filter(snapshot -> snapshot.mark().equals(new Mark(kind, delivery)))
                 .findFirst();
     }
 
@@ -108,7 +108,7 @@ final class SnapshotSums {
         return byName;
     }
 
-    // A thread renamed between two checkpoints takes its past counts with it to the new name. That only matters if
+    // A thread renamed between two marks takes its past counts with it to the new name. That only matters if
     // threads are selected by name. If they are selected by pool, a changed number is harmless.
     private void requireNoRenamedThreads(Snapshot begin, Snapshot end) throws RunException {
         if (filter.isStandard() || filter.includesAll()) {

@@ -23,12 +23,13 @@ public record UncountedRuns(Map<String, String> byRow, String inBackground, long
 
     static UncountedRuns in(RawCounts counts) {
         Map<String, String> byRow = new HashMap<>();
-        List<CodeCounts.Details> tests = counts.code().map(CodeCounts::tests).orElse(List.of());
+        List<CodeCounts.Point> tests = counts.code().map(CodeCounts::points).orElse(List.of());
         for (int i = 0; i < tests.size(); i++) {
             String problem = tests.get(i).problem();
             if (problem.startsWith(UncountedCode.PROBLEM)) {
                 byRow.put(
-                        HandledRequests.name(counts.tests().get(i)), problem.substring(UncountedCode.PROBLEM.length()));
+                        HandledRequests.name(counts.points().get(i)),
+                        problem.substring(UncountedCode.PROBLEM.length()));
             }
         }
         String[] background = counts.fingerprint()

@@ -118,7 +118,7 @@ public final class LiveSnapshot {
 
     /** Whether no request has ended. */
     public boolean isEmpty() {
-        return jvms.stream().allMatch(jvm -> jvm.counts().tests().isEmpty());
+        return jvms.stream().allMatch(jvm -> jvm.counts().points().isEmpty());
     }
 
     /** By the name of each JVM's file, without its ending. */

@@ -3,7 +3,7 @@ package dev.postage.report.cli;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
@@ -50,8 +50,8 @@ abstract class BuiltProjectFixture extends ReadCommandFixture {
         List<MethodName> methods = new ArrayList<>(load(classes, false, files));
         int ofMain = methods.size();
         methods.addAll(load(testClasses, true, files));
-        List<TestCounts> rows = methods.stream().skip(ofMain).map(this::test).toList();
-        List<CodeCounts.Details> details = IntStream.range(ofMain, methods.size())
+        List<PointCounts> rows = methods.stream().skip(ofMain).map(this::test).toList();
+        List<CodeCounts.Point> details = IntStream.range(ofMain, methods.size())
                 .mapToObj(test -> details(ofMain, test))
                 .toList();
         List<CodeCounts.Unit> units =
@@ -59,22 +59,22 @@ abstract class BuiltProjectFixture extends ReadCommandFixture {
         CountsWriter.write(CartCountsFile.file(rows, new CodeCounts(files, units, details)), Path.of(counts()));
     }
 
-    private TestCounts test(MethodName test) {
-        TestCounts.Cost run = new TestCounts.Cost(instructions, 0, 0);
-        TestCounts.Cost later = runs > 1 ? run : NONE;
-        return new TestCounts(
+    private PointCounts test(MethodName test) {
+        PointCounts.Cost run = new PointCounts.Cost(instructions, 0, 0);
+        PointCounts.Cost later = runs > 1 ? run : NONE;
+        return new PointCounts(
                 test.className(),
                 test,
                 runs,
                 thrown,
                 run,
-                new TestCounts.Cost((runs - 1) * instructions, 0, 0),
+                new PointCounts.Cost((runs - 1) * instructions, 0, 0),
                 later,
                 later);
     }
 
-    private static CodeCounts.Details details(int mainMethods, int test) {
-        return new CodeCounts.Details(
+    private static CodeCounts.Point details(int mainMethods, int test) {
+        return new CodeCounts.Point(
                 NONE,
                 NONE,
                 IntStream.concat(IntStream.range(0, mainMethods), IntStream.of(test))

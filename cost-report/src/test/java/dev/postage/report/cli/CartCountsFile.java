@@ -1,14 +1,14 @@
 package dev.postage.report.cli;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
 import dev.postage.report.sample.Sources;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,8 +34,8 @@ final class CartCountsFile {
     boolean overloaded;
 
     private final String cart;
-    private final List<TestCounts> tests = new ArrayList<>();
-    private final List<CodeCounts.Details> details = new ArrayList<>();
+    private final List<PointCounts> tests = new ArrayList<>();
+    private final List<CodeCounts.Point> details = new ArrayList<>();
 
     /** The arguments are the versions of the two methods. A higher one allocates more. */
     CartCountsFile(int add, int pay) {
@@ -49,9 +49,9 @@ final class CartCountsFile {
                 .filter(name::contains)
                 .map(method -> new CodeCounts.Use(METHODS.indexOf(method), (instructions + handedOver) / 2, 0, 0))
                 .toList();
-        CodeCounts.Details elsewhere = new CodeCounts.Details(NONE, NONE, handedOver > 0 ? uses : List.of(), 0, "");
+        CodeCounts.Point elsewhere = new CodeCounts.Point(NONE, NONE, handedOver > 0 ? uses : List.of(), 0, "");
         tests.add(ReadCommandFixture.once(name, "()V", instructions + oneTime));
-        details.add(new CodeCounts.Details(
+        details.add(new CodeCounts.Point(
                 new Cost(oneTime, 0, 0),
                 NONE,
                 handedOver > 0 ? List.of() : uses,
@@ -69,12 +69,12 @@ final class CartCountsFile {
         return "cart.counts";
     }
 
-    static RawCounts file(List<TestCounts> tests, CodeCounts code) {
+    static RawCounts file(List<PointCounts> tests, CodeCounts code) {
         return file(tests, code, Map.of());
     }
 
     /** @param platform replaces or adds entries of the fingerprint */
-    static RawCounts file(List<TestCounts> tests, CodeCounts code, Map<String, String> platform) {
+    static RawCounts file(List<PointCounts> tests, CodeCounts code, Map<String, String> platform) {
         TreeMap<String, String> conditions =
                 new TreeMap<>(Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics"));
         conditions.putAll(platform);
@@ -84,7 +84,7 @@ final class CartCountsFile {
                 new Coverage(1, 1, 0, 0, List.of(), List.of()),
                 List.of(),
                 List.of(),
-                List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of())),
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
                 List.of(),
                 List.of(),
                 tests,

@@ -4,10 +4,10 @@ import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.SourceSite;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
 import dev.postage.report.code.changes.BuiltCode;
 import dev.postage.report.code.changes.Edits;
 import dev.postage.report.code.classes.CompiledClass;
@@ -121,8 +121,8 @@ record LargeSuite(Path folder, Shape shape, int size) {
     }
 
     private RawCounts counts(Shape change) {
-        List<TestCounts> tests = new ArrayList<>();
-        List<CodeCounts.Details> details = new ArrayList<>();
+        List<PointCounts> tests = new ArrayList<>();
+        List<CodeCounts.Point> details = new ArrayList<>();
         List<CodeCounts.Unit> units = new ArrayList<>(List.of(new CodeCounts.Method(SHARED)));
         for (int i = 0; i < size; i++) {
             String owner = "shop.C" + i / PER_CLASS;
@@ -131,7 +131,7 @@ record LargeSuite(Path folder, Shape shape, int size) {
                     ? 0
                     : (change == Shape.NOTICES ? INSTRUCTIONS / 10 : 9 * INSTRUCTIONS) * (i == size - 1 ? 2 : 1);
             long own = change.editsOwn() ? added : 0;
-            tests.add(new TestCounts(
+            tests.add(new PointCounts(
                     owner + "Test",
                     new MethodName(owner + "Test", name, "()V"),
                     1,
@@ -141,7 +141,7 @@ record LargeSuite(Path folder, Shape shape, int size) {
                     NONE,
                     NONE));
             units.add(new CodeCounts.Method(new MethodName(owner, name, "()V")));
-            details.add(new CodeCounts.Details(
+            details.add(new CodeCounts.Point(
                     NONE,
                     NONE,
                     List.of(new CodeCounts.Use(0, 100 + added - own, 0, 0), new CodeCounts.Use(i + 1, 100 + own, 0, 0)),

@@ -4,8 +4,8 @@ import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,12 +100,12 @@ final class MeteredSuite {
     String write(Path folder) throws IOException {
         List<CodeCounts.Unit> units = new ArrayList<>();
         IntStream.range(0, METHODS).forEach(method -> units.add(new CodeCounts.Method(name(method))));
-        List<TestCounts> rows = new ArrayList<>();
-        List<CodeCounts.Details> details = new ArrayList<>();
+        List<PointCounts> rows = new ArrayList<>();
+        List<CodeCounts.Point> details = new ArrayList<>();
         tests.forEach((name, row) -> {
             MethodName test = new MethodName("CartTest", name, "()V");
             Cost cost = new Cost(row.instructions + row.oneTime, 0, row.arrayBytes);
-            rows.add(new TestCounts("CartTest", test, 1, 0, cost, NONE, NONE, NONE));
+            rows.add(new PointCounts("CartTest", test, 1, 0, cost, NONE, NONE, NONE));
             details.add(details(row, units.size()));
             units.add(new CodeCounts.Method(test));
         });
@@ -116,12 +116,12 @@ final class MeteredSuite {
         return "a.counts";
     }
 
-    private static CodeCounts.Details details(Row row, int testUnit) {
+    private static CodeCounts.Point details(Row row, int testUnit) {
         List<CodeCounts.Use> uses = new ArrayList<>();
         row.methods.forEach(
                 cost -> uses.add(new CodeCounts.Use(cost.method().name().charAt(1) - '0', cost.entries(), 0, 0)));
         uses.add(new CodeCounts.Use(testUnit, row.inTestCode, 0, 0));
-        return new CodeCounts.Details(new Cost(row.oneTime, 0, 0), NONE, uses, 0, "", Optional.empty(), row.methods);
+        return new CodeCounts.Point(new Cost(row.oneTime, 0, 0), NONE, uses, 0, "", Optional.empty(), row.methods);
     }
 
     private static MethodName name(int method) {

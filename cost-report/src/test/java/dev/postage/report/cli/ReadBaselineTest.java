@@ -3,8 +3,8 @@ package dev.postage.report.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.report.sample.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,9 +46,9 @@ final class ReadBaselineTest extends ReadCommandFixture {
         assertThat(read(3, "--baseline", "new").out()).contains("+100.0 %", "shop.CartTest.a: \"1\" <= 2?#\u00df  (2)");
     }
 
-    private static TestCounts renamed(String method, String sourceName, long instructions) {
+    private static PointCounts renamed(String method, String sourceName, long instructions) {
         MethodName name = new MethodName("shop.CartTest", method, "()V");
-        return new TestCounts(
+        return new PointCounts(
                 "shop.CartTest", name, 1, 0, new Cost(instructions, 10, 240), NONE, NONE, NONE, sourceName);
     }
 

@@ -6,8 +6,8 @@ import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.OwnResource;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.result.AcceptedCosts;
@@ -189,8 +189,8 @@ final class ReadBlameTest extends ReadCommandFixture {
 
     private void counts(IntToLongFunction instructions) throws IOException {
         List<CodeCounts.Unit> units = new ArrayList<>(List.of(jar("json-api"), jar("json-bind")));
-        List<TestCounts> tests = new ArrayList<>();
-        List<CodeCounts.Details> details = new ArrayList<>();
+        List<PointCounts> tests = new ArrayList<>();
+        List<CodeCounts.Point> details = new ArrayList<>();
         StringBuilder cart = new StringBuilder("class Cart { Object kept;");
         for (int test = 0; test < TESTS; test++) {
             cart.append("\nvoid m" + test + "() { kept = " + (test < editedMethods ? "\"a\".split(\"a+\")" : "\"a\"")
@@ -198,9 +198,9 @@ final class ReadBlameTest extends ReadCommandFixture {
             units.add(new CodeCounts.Method(new MethodName("Cart", "m" + test, "()V")));
             Cost one = new Cost(instructions.applyAsLong(test), 218, 0);
             Cost ten = new Cost(10 * one.instructions(), objects, 0);
-            tests.add(new TestCounts(
+            tests.add(new PointCounts(
                     "CartTest", new MethodName("CartTest", "t" + test, "()V"), 11, 0, one, ten, one, one));
-            details.add(new CodeCounts.Details(
+            details.add(new CodeCounts.Point(
                     NONE, NONE, List.of(use(0, 2_000 + release), use(1, bindInstructions), use(2 + test, 3)), 0, ""));
         }
         byte[] compiled = Sources.classFiles(folder, "Cart", cart + "}", "--release", "17")

@@ -6,8 +6,8 @@ import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -93,11 +93,11 @@ final class ReadBuiltInMetricTest extends ReadCommandFixture {
                 .isEqualTo(out);
     }
 
-    private static TestCounts listener(long runs, ItemCount... perRun) {
+    private static PointCounts listener(long runs, ItemCount... perRun) {
         Cost one = statements(1, perRun);
         Cost range = one.with(List.of());
         MethodName method = new MethodName("shop.Orders", "on", "()V");
-        return new TestCounts("shop.Orders", method, runs, 0, one, statements(runs - 1, perRun), range, range);
+        return new PointCounts("shop.Orders", method, runs, 0, one, statements(runs - 1, perRun), range, range);
     }
 
     private static Cost statements(long runs, ItemCount... perRun) {
@@ -108,11 +108,11 @@ final class ReadBuiltInMetricTest extends ReadCommandFixture {
         return new Cost(50 * runs, 0, 0, List.of(new MetricCount(0, total)), items);
     }
 
-    private void writeTests(List<TestCounts> tests) throws IOException {
+    private void writeTests(List<PointCounts> tests) throws IOException {
         write("one.counts", "17.0.15+6", List.of(), METRICS, tests);
     }
 
-    private static TestCounts test(String method, long statements, long locks) {
+    private static PointCounts test(String method, long statements, long locks) {
         Cost cost = new Cost(
                 50,
                 1,
@@ -120,7 +120,7 @@ final class ReadBuiltInMetricTest extends ReadCommandFixture {
                 Stream.of(new MetricCount(0, statements), new MetricCount(1, locks))
                         .filter(count -> count.value() > 0)
                         .toList());
-        return new TestCounts(
+        return new PointCounts(
                 "shop.CartTest", new MethodName("shop.CartTest", method, "()V"), 1, 0, cost, NONE, NONE, NONE);
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.result.Differences;
 import dev.postage.report.result.Draft;
@@ -71,15 +71,15 @@ final class ReadCausesTest extends ReadCommandFixture {
     /** @param self the instructions of each method of the cart in each test */
     private void counts(List<byte[]> classes, int tests, IntToLongFunction own, long oneTime, IntToLongFunction self)
             throws IOException {
-        List<TestCounts> rows = new ArrayList<>();
-        List<CodeCounts.Details> details = new ArrayList<>();
+        List<PointCounts> rows = new ArrayList<>();
+        List<CodeCounts.Point> details = new ArrayList<>();
         for (int test = 0; test < tests; test++) {
             rows.add(once("test" + test, "()V", own.applyAsLong(test) + oneTime));
             long instructions = self.applyAsLong(test);
             List<CodeCounts.Use> uses = IntStream.range(0, test < PAYING ? 2 : 1)
                     .mapToObj(unit -> new CodeCounts.Use(unit, instructions, 0, 0))
                     .toList();
-            details.add(new CodeCounts.Details(new Cost(oneTime, 0, 0), NONE, uses, 0, ""));
+            details.add(new CodeCounts.Point(new Cost(oneTime, 0, 0), NONE, uses, 0, ""));
         }
         CodeCounts code = new CodeCounts(
                 classes.stream()

@@ -2,15 +2,15 @@ package dev.postage.report.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ abstract class ReadCommandFixture {
         write("two.counts", "17.0.15+6", List.of(), again(520), once("removes", "()V", 70));
     }
 
-    void write(String name, String jdk, List<Coverage.Uncounted> failed, TestCounts... tests) throws IOException {
+    void write(String name, String jdk, List<Coverage.Uncounted> failed, PointCounts... tests) throws IOException {
         write(name, jdk, failed, List.of(), List.of(tests));
     }
 
@@ -47,7 +47,7 @@ abstract class ReadCommandFixture {
             String jdk,
             List<Coverage.Uncounted> failed,
             List<CountedMetric> metrics,
-            List<TestCounts> tests)
+            List<PointCounts> tests)
             throws IOException {
         RawCounts counts = new RawCounts(
                 new TreeMap<>(Map.of("java.runtime.version", jdk, "unit.counted", "outside-intrinsics")),
@@ -55,7 +55,7 @@ abstract class ReadCommandFixture {
                 new Coverage(1, 1, 0, 0, List.of(), failed),
                 List.of(),
                 List.of(),
-                List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of())),
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
                 List.of(),
                 List.of(),
                 tests,
@@ -68,14 +68,14 @@ abstract class ReadCommandFixture {
         CountsWriter.write(counts, folder.resolve("target/postage").resolve(name));
     }
 
-    static TestCounts once(String method, String descriptor, long instructions) {
+    static PointCounts once(String method, String descriptor, long instructions) {
         MethodName name = new MethodName("shop.CartTest", method, descriptor);
-        return new TestCounts("shop.CartTest", name, 1, 0, new Cost(instructions, 10, 240), NONE, NONE, NONE);
+        return new PointCounts("shop.CartTest", name, 1, 0, new Cost(instructions, 10, 240), NONE, NONE, NONE);
     }
 
     /** A test that ran three times, at last for half as much again. */
-    static TestCounts again(long instructions) {
-        return new TestCounts(
+    static PointCounts again(long instructions) {
+        return new PointCounts(
                 "shop.CartTest",
                 new MethodName("shop.AbstractTest", "repeats", "()V"),
                 3,

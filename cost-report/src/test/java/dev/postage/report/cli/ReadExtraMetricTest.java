@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.sample.Golden;
 import java.io.IOException;
@@ -59,7 +59,7 @@ final class ReadExtraMetricTest extends ReadCommandFixture {
     void markdownRanksTheTopTestsByAnExtraMetric() throws IOException {
         int tests = Verbosity.MAX_TESTS + 5;
         // the fewer instructions a test has, the more calls it makes
-        List<TestCounts> rows = IntStream.rangeClosed(1, tests)
+        List<PointCounts> rows = IntStream.rangeClosed(1, tests)
                 .mapToObj(calls -> calling("test" + calls, 1_000 - calls, calls))
                 .toList();
         write("one.counts", "17.0.15+6", List.of(), List.of(new CountedMetric(LOOK_UP, "")), rows);
@@ -79,7 +79,7 @@ final class ReadExtraMetricTest extends ReadCommandFixture {
     @Test
     void aMetricThatTheBaselineDidNotMeasureIsADashAndOnlyANewTestIsNew() throws IOException {
         read(0, "--strict", "--save-baseline", "main");
-        List<TestCounts> tests = List.of(calling("removes", 70, 2), calling("isNew", 70, 3));
+        List<PointCounts> tests = List.of(calling("removes", 70, 2), calling("isNew", 70, 3));
         write("one.counts", "17.0.15+6", List.of(), List.of(new CountedMetric(LOOK_UP, "")), tests);
 
         String table =
@@ -89,9 +89,9 @@ final class ReadExtraMetricTest extends ReadCommandFixture {
                 .contains("\n 3 new 1 shop.CartTest.isNew\n 2 - 1 shop.CartTest.removes\n");
     }
 
-    private static TestCounts calling(String method, long instructions, long calls) {
+    private static PointCounts calling(String method, long instructions, long calls) {
         Cost cost = new Cost(instructions, 1, 16, calls == 0 ? List.of() : List.of(new MetricCount(0, calls)));
-        return new TestCounts(
+        return new PointCounts(
                 "shop.CartTest", new MethodName("shop.CartTest", method, "()V"), 1, 0, cost, NONE, NONE, NONE);
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.Sources;
 import java.io.IOException;
@@ -43,12 +43,12 @@ final class ReadGateTest extends ReadCommandFixture {
     private void counts(String file, String body, Run... tests) throws IOException {
         String source =
                 "class Cart { Object kept;\nvoid fill() { " + body + " }\nint weigh() { return " + weight + "; } }";
-        List<TestCounts> rows = new ArrayList<>();
-        List<CodeCounts.Details> details = new ArrayList<>();
+        List<PointCounts> rows = new ArrayList<>();
+        List<CodeCounts.Point> details = new ArrayList<>();
         for (Run test : tests) {
-            rows.add(new TestCounts(
+            rows.add(new PointCounts(
                     "T", new MethodName("T", "test" + rows.size(), "()V"), 1, 0, test.cost(), NONE, NONE, NONE));
-            details.add(new CodeCounts.Details(
+            details.add(new CodeCounts.Point(
                     NONE,
                     NONE,
                     Stream.of(0, 1)

@@ -85,7 +85,7 @@ final class ReadPlatformTest extends ReadCommandFixture {
                 List.of(new CodeCounts.ClassFile(
                         false, Sources.classFiles(folder, "Cart", source).get(0))),
                 List.of(new CodeCounts.Method(new MethodName("Cart", "add", "()V"))),
-                List.of(new CodeCounts.Details(NONE, NONE, List.of(new CodeCounts.Use(0, own, 0, 0)), 0, "")));
+                List.of(new CodeCounts.Point(NONE, NONE, List.of(new CodeCounts.Use(0, own, 0, 0)), 0, "")));
         Map<String, String> conditions = new HashMap<>(Map.of("os.name", "Linux", "os.arch", "amd64"));
         conditions.put(platform.split("=", 2)[0], platform.split("=", 2)[1]);
         CountsWriter.write(

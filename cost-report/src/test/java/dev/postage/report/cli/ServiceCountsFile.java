@@ -1,18 +1,18 @@
 package dev.postage.report.cli;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.ServiceCounts.Kind;
 import dev.postage.agent.counts.Snapshot;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class ServiceCountsFile {
     long thrown;
 
     private final byte[] orders;
-    private final List<TestCounts> tests = new ArrayList<>();
+    private final List<PointCounts> tests = new ArrayList<>();
     private final List<ServiceCounts.Row> rows = new ArrayList<>();
 
     ServiceCountsFile(byte[] orders) {
@@ -56,7 +56,7 @@ final class ServiceCountsFile {
         MethodName method = kind == Kind.ENDPOINT ? new MethodName("", name, "") : new MethodName("Shop", name, "()V");
         LongSummaryStatistics later = LongStream.of(runs).skip(1).summaryStatistics();
         long operations = LongStream.of(runs).skip(1).map(run -> run / 10_000).sum();
-        tests.add(new TestCounts(
+        tests.add(new PointCounts(
                 method.className(),
                 method,
                 runs.length,
@@ -92,7 +92,7 @@ final class ServiceCountsFile {
                 List.of(new CodeCounts.Method(new MethodName("Orders", "place", "()Ljava/lang/Object;"))),
                 Collections.nCopies(
                         tests.size(),
-                        new CodeCounts.Details(NONE, NONE, List.of(new CodeCounts.Use(0, 2, 0, 0)), 0, "")));
+                        new CodeCounts.Point(NONE, NONE, List.of(new CodeCounts.Use(0, 2, 0, 0)), 0, "")));
         ServiceCounts service = new ServiceCounts(
                 1_000,
                 11_000,
@@ -109,7 +109,7 @@ final class ServiceCountsFile {
                         new Coverage(1, 1, 0, 0, List.of(), List.of()),
                         List.of(),
                         List.of(),
-                        List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of())),
+                        List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
                         List.of(),
                         List.of(),
                         tests,

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.MetricCount;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.ServiceSample;
 import dev.postage.report.watch.costs.ServiceTotals;
@@ -45,9 +45,9 @@ final class SnapshotCommandTest {
 
         RawCounts load = CountsReader.read(folder.resolve("load.counts"));
         ServiceCounts service = load.service().orElseThrow();
-        assertThat(load.tests()).extracting(TestCounts::sourceName).containsExactly("GET /new", "POST /orders");
+        assertThat(load.points()).extracting(PointCounts::sourceName).containsExactly("GET /new", "POST /orders");
         assertThat(service.rows()).extracting(ServiceCounts.Row::continued).containsExactly(false, true);
-        assertThat(load.tests().get(1).later())
+        assertThat(load.points().get(1).later())
                 .isEqualTo(new Cost(
                         2_000, 10, 4_000, List.of(new MetricCount(0, 30)), List.of(new ItemCount(0, "select ?", 30))));
         assertThat(service.background())

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
-import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.read.SuiteReader;
 import dev.postage.report.sample.Sources;
@@ -115,14 +115,14 @@ class StaleCountsTest extends ReadCommandFixture {
     }
 
     private void run(String library, String... tests) throws IOException {
-        List<TestCounts> rows = new ArrayList<>();
+        List<PointCounts> rows = new ArrayList<>();
         for (String test : tests) {
             rows.add(once(test, "()V", 1_000));
         }
         CodeCounts code = new CodeCounts(
                 List.of(new CodeCounts.ClassFile(false, compiled)),
                 List.of(new CodeCounts.Library(library, Integer.toUnsignedLong(library.hashCode()))),
-                Collections.nCopies(tests.length, new CodeCounts.Details(NONE, NONE, List.of(), 0, "")));
+                Collections.nCopies(tests.length, new CodeCounts.Point(NONE, NONE, List.of(), 0, "")));
         Path file = Files.createDirectories(folder.resolve("counts")).resolve(++written + ".counts");
         CountsWriter.write(CartCountsFile.file(rows, code), file);
         Files.setLastModifiedTime(file, FileTime.fromMillis(written * 1_000L));

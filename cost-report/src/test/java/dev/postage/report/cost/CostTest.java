@@ -6,7 +6,7 @@ import static dev.postage.report.sample.Samples.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
@@ -41,9 +41,9 @@ final class CostTest {
         List<Run> runs = new ArrayList<>();
         for (long n : new long[] {1, 10, 20}) {
             List<Snapshot> snapshots = List.of(
-                    program.snapshot(new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, 1), n % 7),
-                    program.snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, n), n % 7 + n),
-                    program.snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), n % 7 + n + n % 3));
+                    program.snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 1), n % 7),
+                    program.snapshot(new Mark(Mark.Kind.LAST_END, n), n % 7 + n),
+                    program.snapshot(new Mark(Mark.Kind.EXIT, 0), n % 7 + n + n % 3));
             runs.add(Run.withDeliveryPoint(n, program.raw(n, snapshots), ThreadFilter.standard()));
         }
         Cost cost = Cost.of(VARYING, List.of(RunSet.of(runs)), Owners.standard());
@@ -190,8 +190,8 @@ final class CostTest {
         SampleProgram program = consumer(1, 2, 48);
         List<Snapshot> snapshots = new ArrayList<>(program.counts(n).snapshots());
         int size = snapshots.size();
-        snapshots.set(size - 2, program.snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, n), n + 39));
-        snapshots.set(size - 1, program.snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), n + 39));
+        snapshots.set(size - 2, program.snapshot(new Mark(Mark.Kind.LAST_END, n), n + 39));
+        snapshots.set(size - 1, program.snapshot(new Mark(Mark.Kind.EXIT, 0), n + 39));
         return Run.withDeliveryPoint(n, program.raw(n, snapshots), ThreadFilter.standard());
     }
 

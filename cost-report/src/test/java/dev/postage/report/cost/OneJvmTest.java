@@ -4,7 +4,7 @@ import static dev.postage.report.sample.Samples.consumer;
 import static dev.postage.report.sample.Samples.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.document.DocumentException;
@@ -36,14 +36,13 @@ final class OneJvmTest {
     private static Run run(long met) throws RunException {
         SampleProgram before = program(0);
         SampleProgram after = program(met);
-        List<Snapshot> snapshots =
-                new ArrayList<>(List.of(before.snapshot(new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, 1), 0)));
+        List<Snapshot> snapshots = new ArrayList<>(List.of(before.snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 1), 0)));
         for (long delivery : List.of(1L, 5L, 9L, 10L, 15L, 19L)) {
             SampleProgram program = delivery > 6 ? after : before;
-            snapshots.add(program.snapshot(new Checkpoint(Checkpoint.Kind.DELIVERY_END, delivery), delivery));
+            snapshots.add(program.snapshot(new Mark(Mark.Kind.DELIVERY_END, delivery), delivery));
         }
-        snapshots.add(after.snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, 20), 20));
-        snapshots.add(after.snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), 20));
+        snapshots.add(after.snapshot(new Mark(Mark.Kind.LAST_END, 20), 20));
+        snapshots.add(after.snapshot(new Mark(Mark.Kind.EXIT, 0), 20));
         return Run.withDeliveryPoint(20, after.raw(20, snapshots), ThreadFilter.standard());
     }
 

@@ -3,7 +3,7 @@ package dev.postage.report.cost;
 import static dev.postage.report.sample.Samples.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.report.runs.LoopIterations;
 import dev.postage.report.runs.Run;
@@ -103,9 +103,9 @@ final class ProportionalityTest {
     /** A run of 40 messages, with marks around ten laps in which it handles so many of them. */
     private static Run withIterations(long messages, long moreInIterations, long moreAtExit) throws RunException {
         List<Snapshot> snapshots = List.of(
-                program(0, 0).snapshot(new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, 21), 20),
-                program(moreInIterations, 0).snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, 30), 20 + messages),
-                program(moreAtExit, 0).snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), 40));
+                program(0, 0).snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 21), 20),
+                program(moreInIterations, 0).snapshot(new Mark(Mark.Kind.LAST_END, 30), 20 + messages),
+                program(moreAtExit, 0).snapshot(new Mark(Mark.Kind.EXIT, 0), 40));
         return Run.whole(40, program(0, 0).raw(0, snapshots), ThreadFilter.standard());
     }
 

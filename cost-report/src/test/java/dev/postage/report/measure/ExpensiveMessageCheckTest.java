@@ -2,7 +2,7 @@ package dev.postage.report.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.report.launch.LaunchException;
@@ -144,16 +144,15 @@ final class ExpensiveMessageCheckTest {
     private RawCounts counts(long n, LongUnaryOperator upTo) {
         SampleProgram program =
                 new SampleProgram().method("Main", "message", "()V", new long[] {startup, 0, 0}, new long[] {1, 0, 0});
-        List<Snapshot> snapshots =
-                new ArrayList<>(List.of(program.snapshot(new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, 1), 0)));
+        List<Snapshot> snapshots = new ArrayList<>(List.of(program.snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 1), 0)));
         LongStream.of(1, 10, 100, 1_000, n / 4, n / 2 - 1, n - (n + 3) / 4, n - 1)
-                .filter(checkpoint -> checkpoint > 0 && checkpoint < n)
+                .filter(mark -> mark > 0 && mark < n)
                 .sorted()
                 .distinct()
-                .forEach(checkpoint -> snapshots.add(program.snapshot(
-                        new Checkpoint(Checkpoint.Kind.DELIVERY_END, checkpoint), upTo.applyAsLong(checkpoint))));
-        snapshots.add(program.snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, n), upTo.applyAsLong(n)));
-        snapshots.add(program.snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), upTo.applyAsLong(n)));
+                .forEach(mark -> snapshots.add(
+                        program.snapshot(new Mark(Mark.Kind.DELIVERY_END, mark), upTo.applyAsLong(mark))));
+        snapshots.add(program.snapshot(new Mark(Mark.Kind.LAST_END, n), upTo.applyAsLong(n)));
+        snapshots.add(program.snapshot(new Mark(Mark.Kind.EXIT, 0), upTo.applyAsLong(n)));
         return program.raw(n, snapshots);
     }
 }

@@ -2,7 +2,7 @@ package dev.postage.report.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.Run;
@@ -79,10 +79,10 @@ final class SpinningTest {
                 program.raw(
                         20,
                         List.of(
-                                program.snapshot(new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, 1), 0),
-                                program.snapshot(new Checkpoint(Checkpoint.Kind.DELIVERY_END, 1), 1),
-                                program.snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, 20), 20),
-                                program.snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), 20))),
+                                program.snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 1), 0),
+                                program.snapshot(new Mark(Mark.Kind.DELIVERY_END, 1), 1),
+                                program.snapshot(new Mark(Mark.Kind.LAST_END, 20), 20),
+                                program.snapshot(new Mark(Mark.Kind.EXIT, 0), 20))),
                 ThreadFilter.standard());
     }
 }

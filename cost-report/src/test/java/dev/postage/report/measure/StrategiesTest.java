@@ -9,7 +9,7 @@ import static dev.postage.report.sample.Samples.consumer;
 import static dev.postage.report.sample.Samples.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.report.cost.Cost;
@@ -221,14 +221,13 @@ final class StrategiesTest {
     /** A run of 2,000 messages whose last quarter costs more than the others. */
     private static Run notLinear(long moreInFirstMessage) throws RunException {
         SampleProgram program = handler(moreInFirstMessage);
-        List<Snapshot> snapshots =
-                new ArrayList<>(List.of(handler(0).snapshot(new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, 1), 0)));
+        List<Snapshot> snapshots = new ArrayList<>(List.of(handler(0).snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 1), 0)));
         for (long delivery : List.of(1L, 500L, 999L, 1_000L, 1_500L, 1_999L)) {
-            snapshots.add(program.snapshot(new Checkpoint(Checkpoint.Kind.DELIVERY_END, delivery), delivery));
+            snapshots.add(program.snapshot(new Mark(Mark.Kind.DELIVERY_END, delivery), delivery));
         }
         SampleProgram later = handler(moreInFirstMessage + 5_000);
-        snapshots.add(later.snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, 2_000), 2_000));
-        snapshots.add(later.snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), 2_000));
+        snapshots.add(later.snapshot(new Mark(Mark.Kind.LAST_END, 2_000), 2_000));
+        snapshots.add(later.snapshot(new Mark(Mark.Kind.EXIT, 0), 2_000));
         return Run.withDeliveryPoint(2_000, program.raw(2_000, snapshots), ThreadFilter.standard());
     }
 
@@ -274,13 +273,12 @@ final class StrategiesTest {
     }
 
     private static RawCounts withQuarterMarks(SampleProgram program, long n) {
-        List<Snapshot> snapshots =
-                new ArrayList<>(List.of(program.snapshot(new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, 1), 0)));
+        List<Snapshot> snapshots = new ArrayList<>(List.of(program.snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 1), 0)));
         for (long delivery : List.of(1L, n / 4, n / 2, n / 4 * 3)) {
-            snapshots.add(program.snapshot(new Checkpoint(Checkpoint.Kind.DELIVERY_END, delivery), delivery));
+            snapshots.add(program.snapshot(new Mark(Mark.Kind.DELIVERY_END, delivery), delivery));
         }
-        snapshots.add(program.snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, n), n));
-        snapshots.add(program.snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), n));
+        snapshots.add(program.snapshot(new Mark(Mark.Kind.LAST_END, n), n));
+        snapshots.add(program.snapshot(new Mark(Mark.Kind.EXIT, 0), n));
         return program.raw(n, snapshots);
     }
 }

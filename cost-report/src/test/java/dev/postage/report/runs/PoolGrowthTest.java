@@ -3,9 +3,9 @@ package dev.postage.report.runs;
 import static dev.postage.report.sample.LiveRuns.type;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.LiveMemory;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
@@ -87,7 +87,7 @@ final class PoolGrowthTest {
                 new Coverage(1, 1, 0, 0, List.of(), List.of()),
                 List.of(),
                 List.of(),
-                List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), workers)),
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), workers)),
                 List.of(),
                 List.of(),
                 List.of(),

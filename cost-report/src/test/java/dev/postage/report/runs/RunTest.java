@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 final class RunTest {
     private static final ThreadFilter ALL = ThreadFilter.standard();
-    private static final Checkpoint BEGIN = new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, 1);
-    private static final Checkpoint EXIT = new Checkpoint(Checkpoint.Kind.EXIT, 0);
+    private static final Mark BEGIN = new Mark(Mark.Kind.FIRST_BEGIN, 1);
+    private static final Mark EXIT = new Mark(Mark.Kind.EXIT, 0);
 
     @Test
     void theWindowSpansAllDeliveries() throws RunException {
@@ -43,8 +43,8 @@ final class RunTest {
                 10,
                 List.of(
                         program.snapshot(BEGIN, 0),
-                        program.snapshot(new Checkpoint(Checkpoint.Kind.DELIVERY_END, 1), 1),
-                        program.snapshot(new Checkpoint(Checkpoint.Kind.DELIVERY_END, 10), 10),
+                        program.snapshot(new Mark(Mark.Kind.DELIVERY_END, 1), 1),
+                        program.snapshot(new Mark(Mark.Kind.DELIVERY_END, 10), 10),
                         program.snapshot(EXIT, 12)));
         assertThat(Run.withDeliveryPoint(10, counts, ALL).measured().total().blocks())
                 .isEqualTo(1030);
@@ -161,7 +161,7 @@ final class RunTest {
                 5,
                 List.of(
                         before.snapshot(BEGIN, 0),
-                        after.snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, 5), 5),
+                        after.snapshot(new Mark(Mark.Kind.LAST_END, 5), 5),
                         after.snapshot(EXIT, 5)));
         assertThat(Run.withDeliveryPoint(5, counts, ALL).measured().total().blocks())
                 .isEqualTo(515);
@@ -194,7 +194,7 @@ final class RunTest {
                 5,
                 List.of(
                         program.snapshot(BEGIN, 9),
-                        program.snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, 5), 5),
+                        program.snapshot(new Mark(Mark.Kind.LAST_END, 5), 5),
                         program.snapshot(EXIT, 9)));
         assertRefused(
                 RunException.Reason.INCONSISTENT,

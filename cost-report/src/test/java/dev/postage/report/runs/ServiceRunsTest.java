@@ -2,8 +2,8 @@ package dev.postage.report.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.Coverage;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.RawCounts;
@@ -96,7 +96,7 @@ final class ServiceRunsTest {
                 new Coverage(1, 1, 0, 0, List.of(), List.of()),
                 List.of(new MethodName(method.className(), method.name(), method.descriptor())),
                 List.of(),
-                List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of(consumer))),
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of(consumer))),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -110,7 +110,7 @@ class UncountedRunsTest {
                 sample.snapshots(),
                 sample.paths(),
                 sample.deliverers(),
-                sample.tests(),
+                sample.points(),
                 sample.metrics(),
                 Optional.empty(),
                 sample.mixes(),

@@ -34,7 +34,7 @@ public final class LiveRuns {
                 counts.snapshots(),
                 counts.paths(),
                 counts.deliverers(),
-                counts.tests(),
+                counts.points(),
                 counts.metrics(),
                 live,
                 counts.mixes(),

@@ -1,10 +1,10 @@
 package dev.postage.report.sample;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.InstructionMix;
 import dev.postage.agent.counts.ItemCount;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
@@ -166,24 +166,23 @@ public final class SampleProgram {
 
     /** What the agent would write for a run of n deliveries with a delivery point. */
     public RawCounts counts(long n) {
-        List<Snapshot> snapshots =
-                new ArrayList<>(List.of(snapshot(new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, 1), 0)));
+        List<Snapshot> snapshots = new ArrayList<>(List.of(snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 1), 0)));
         for (long delivery : new TreeSet<>(List.of(1L, n / 4, n / 2 - 1, n - (n + 3) / 4, n - 1))) {
             if (delivery > 0 && delivery < n) {
-                snapshots.add(snapshot(new Checkpoint(Checkpoint.Kind.DELIVERY_END, delivery), delivery));
+                snapshots.add(snapshot(new Mark(Mark.Kind.DELIVERY_END, delivery), delivery));
             }
         }
         starts.get(0)[0] += tail;
-        snapshots.add(snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, n), n));
+        snapshots.add(snapshot(new Mark(Mark.Kind.LAST_END, n), n));
         starts.get(0)[0] += n * later;
-        snapshots.add(snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), n));
+        snapshots.add(snapshot(new Mark(Mark.Kind.EXIT, 0), n));
         starts.get(0)[0] -= tail + n * later;
         return raw(n, snapshots);
     }
 
     /** What the agent would write for a run without a delivery point. */
     public RawCounts countsWithoutDeliveryPoint(long n) {
-        return raw(0, List.of(snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), n)));
+        return raw(0, List.of(snapshot(new Mark(Mark.Kind.EXIT, 0), n)));
     }
 
     public RawCounts raw(long handled, List<Snapshot> snapshots) {
@@ -216,7 +215,7 @@ public final class SampleProgram {
     }
 
     /** Counters after some deliveries. */
-    public Snapshot snapshot(Checkpoint checkpoint, long handled) {
+    public Snapshot snapshot(Mark mark, long handled) {
         List<MethodCounts> methods = new ArrayList<>();
         long[] total = new long[3];
         for (int index = 0; index < names.size(); index++) {
@@ -259,6 +258,6 @@ public final class SampleProgram {
                             helperCountsMetrics ? extra(names.size() - 1, handled) : List.of())),
                     bytes > 0 ? List.of(new TypeCounts(0, objects, bytes)) : List.of()));
         }
-        return new Snapshot(checkpoint, threads);
+        return new Snapshot(mark, threads);
     }
 }

@@ -1,6 +1,5 @@
 package dev.postage.report.sample;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
@@ -8,16 +7,17 @@ import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.ItemCount;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.OwnResource;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.Snapshot;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.read.SuiteReader;
@@ -156,7 +156,7 @@ public final class SampleSuite {
                         new Coverage(1, 1, 0, 0, List.of(), uncounted),
                         methods,
                         List.of(),
-                        List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), totals)),
+                        List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), totals)),
                         List.of(),
                         List.of(),
                         rows.values().stream().map(this::test).toList(),
@@ -188,7 +188,7 @@ public final class SampleSuite {
         return totals;
     }
 
-    private TestCounts test(Row row) {
+    private PointCounts test(Row row) {
         MethodName name = row.isEndpoint() ? new MethodName("", row.name, "") : nameOf(row.name);
         long each = row.each * row.code.size();
         List<ItemCount> sql = Stream.ofNullable(statements.get(row.name)).toList();
@@ -198,13 +198,13 @@ public final class SampleSuite {
         Cost first = new Cost(each, 0, 0, MetricCount.nonZero(metrics, 0), sql);
         Cost laterRun = row.runs > 1 ? new Cost(each, 0, 0) : NONE;
         Cost later = new Cost((row.runs - 1) * each, 0, 0);
-        return new TestCounts(name.className(), name, row.runs, 0, first, later, laterRun, laterRun);
+        return new PointCounts(name.className(), name, row.runs, 0, first, later, laterRun, laterRun);
     }
 
     private CodeCounts code(Path folder) throws IOException {
         List<CodeCounts.Unit> units = new ArrayList<>();
         List<CodeCounts.Use> tools = uses(testTools, 1, units);
-        List<CodeCounts.Details> details = new ArrayList<>();
+        List<CodeCounts.Point> details = new ArrayList<>();
         for (Row row : rows.values()) {
             List<CodeCounts.Use> uses = Stream.concat(
                             uses(row.code, row.runs * row.each, units).stream(), tools.stream())
@@ -213,7 +213,7 @@ public final class SampleSuite {
                     .filter(code -> totalsMethods && !code.endsWith(".jar") && !code.equals(row.name))
                     .map(code -> new InclusiveCost(nameOf(code), row.runs, row.runs * row.each, 0, Map.of()))
                     .toList();
-            details.add(new CodeCounts.Details(NONE, NONE, uses, 0, "").with(inclusive));
+            details.add(new CodeCounts.Point(NONE, NONE, uses, 0, "").with(inclusive));
         }
         ProductionCounts production = new ProductionCounts(
                 rows.values().stream()

@@ -1,17 +1,17 @@
 package dev.postage.report.sample;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.ItemCount;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.Snapshot;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public final class ServiceSample {
     private static final long FIRST_INSTRUCTIONS = 9_000_000;
 
     private final long sinceMs;
-    private final Map<String, TestCounts> tests = new TreeMap<>();
+    private final Map<String, PointCounts> tests = new TreeMap<>();
 
     /** A JVM whose first request began at this second. */
     public ServiceSample(long second) {
@@ -39,7 +39,7 @@ public final class ServiceSample {
         Cost each = count > 1 ? cost(1, instructions).with(List.of()) : NONE;
         tests.put(
                 name,
-                new TestCounts(
+                new PointCounts(
                         "",
                         new MethodName("", name, ""),
                         count,
@@ -74,7 +74,7 @@ public final class ServiceSample {
                 new Coverage(1, 1, 0, 0, List.of(), List.of()),
                 List.of(),
                 List.of(),
-                List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of())),
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
                 List.of(),
                 List.of(),
                 List.copyOf(tests.values()),

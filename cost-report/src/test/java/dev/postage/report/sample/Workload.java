@@ -1,16 +1,16 @@
 package dev.postage.report.sample;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.Coverage;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.Snapshot;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.agent.counts.TypeCounts;
 import dev.postage.report.cost.Cost;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /** Builds the counts of an imaginary shop. Its one row is a test or an endpoint, and a consumer on another thread has none. */
 public final class Workload {
-    private static final TestCounts.Cost NONE = new TestCounts.Cost(0, 0, 0);
+    private static final PointCounts.Cost NONE = new PointCounts.Cost(0, 0, 0);
 
     private final Map<Place, Counts> costs = new EnumMap<>(Place.class);
     private long timeouts;
@@ -92,8 +92,8 @@ public final class Workload {
 
     /** A test JVM in which the test has sent a thousand messages. */
     public RawCounts ofSuite(byte[] shopClass) {
-        List<TestCounts> tests = new ArrayList<>(List.of(test("sells", 1, row(1_000))));
-        List<CodeCounts.Details> details =
+        List<PointCounts> tests = new ArrayList<>(List.of(test("sells", 1, row(1_000))));
+        List<CodeCounts.Point> details =
                 new ArrayList<>(List.of(details(true, row(1_000).instructions())));
         newTestUsesShop.ifPresent(usesShop -> {
             tests.add(test("repeats", 100, NONE));
@@ -106,12 +106,12 @@ public final class Workload {
         return file(1_000, "main", tests, Optional.of(code), Optional.empty());
     }
 
-    private static TestCounts test(String name, long runs, TestCounts.Cost first) {
-        return new TestCounts("ShopTest", new MethodName("ShopTest", name, "()V"), runs, 0, first, NONE, NONE, NONE);
+    private static PointCounts test(String name, long runs, PointCounts.Cost first) {
+        return new PointCounts("ShopTest", new MethodName("ShopTest", name, "()V"), runs, 0, first, NONE, NONE, NONE);
     }
 
-    private static CodeCounts.Details details(boolean usesShop, long instructions) {
-        return new CodeCounts.Details(
+    private static CodeCounts.Point details(boolean usesShop, long instructions) {
+        return new CodeCounts.Point(
                 NONE, NONE, usesShop ? List.of(new CodeCounts.Use(0, instructions, 0, 0)) : List.of(), 0, "");
     }
 
@@ -128,8 +128,8 @@ public final class Workload {
     }
 
     private ServiceSnapshot snapshot(long n) throws RunException {
-        TestCounts endpoint =
-                new TestCounts("", new MethodName("", "GET /", ""), n, 0, row(1), row(n - 1), row(1), row(1));
+        PointCounts endpoint =
+                new PointCounts("", new MethodName("", "GET /", ""), n, 0, row(1), row(n - 1), row(1), row(1));
         ServiceCounts service = new ServiceCounts(
                 0,
                 n,
@@ -145,7 +145,7 @@ public final class Workload {
     private RawCounts file(
             long n,
             String rowThread,
-            List<TestCounts> rows,
+            List<PointCounts> rows,
             Optional<CodeCounts> code,
             Optional<ServiceCounts> service) {
         List<ThreadCounts> threads = List.of(
@@ -158,7 +158,7 @@ public final class Workload {
                 new Coverage(1, 1, 0, 0, List.of(), List.of()),
                 Stream.of(Place.values()).map(Workload::name).toList(),
                 List.of("byte[]"),
-                List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), threads)),
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), threads)),
                 List.of(),
                 List.of(),
                 rows,
@@ -190,9 +190,9 @@ public final class Workload {
                 List.of(new TypeCounts(0, sum.blocks(), sum.bytes())));
     }
 
-    private TestCounts.Cost row(long n) {
+    private PointCounts.Cost row(long n) {
         Counts cost = costs.get(Place.ROW).map(each -> n * each);
-        return new TestCounts.Cost(cost.instructions(), cost.blocks(), cost.bytes());
+        return new PointCounts.Cost(cost.instructions(), cost.blocks(), cost.bytes());
     }
 
     private static MethodName name(Place place) {

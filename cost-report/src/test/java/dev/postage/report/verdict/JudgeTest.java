@@ -12,7 +12,7 @@ import static dev.postage.report.verdict.LimitCheck.Outcome.HELD;
 import static dev.postage.report.verdict.LimitCheck.Outcome.UNCHECKED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.report.baseline.Baseline;
 import dev.postage.report.baseline.Baselines;
@@ -121,8 +121,8 @@ final class JudgeTest {
                 consumer(13_630, 52, 2_528).method("a.B", "c", "()V", counts(instructions, 0, 0), counts(0, 0, 0));
         List<Snapshot> snapshots = new ArrayList<>(program.counts(2000).snapshots());
         int size = snapshots.size();
-        snapshots.set(size - 2, more.snapshot(new Checkpoint(Checkpoint.Kind.LAST_END, 2000), 2000));
-        snapshots.set(size - 1, more.snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), 2000));
+        snapshots.set(size - 2, more.snapshot(new Mark(Mark.Kind.LAST_END, 2000), 2000));
+        snapshots.set(size - 1, more.snapshot(new Mark(Mark.Kind.EXIT, 0), 2000));
         return costOf(List.of(
                 Run.withDeliveryPoint(1, program.counts(1), ThreadFilter.standard()),
                 Run.withDeliveryPoint(1000, program.counts(1000), ThreadFilter.standard()),

@@ -1,7 +1,7 @@
 package dev.postage.frameworks;
 
 import dev.postage.agent.counts.MetricCount;
-import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.sites.BuiltInMetric;
 
 /** The requests of a row, their total units of {@link Work}, and the fewest and most units of any request but the first. */
@@ -17,7 +17,7 @@ public record Row(long requests, long units, long fewest, long most) {
         return new Row(messages - inFirstBatch + 1, messages * units, units, units);
     }
 
-    static Row of(TestCounts test) {
+    static Row of(PointCounts test) {
         return new Row(
                 test.runs(),
                 unitsIn(test.first()) + unitsIn(test.later()),
@@ -26,7 +26,7 @@ public record Row(long requests, long units, long fewest, long most) {
     }
 
     /** The units of work in a cost. */
-    public static long unitsIn(TestCounts.Cost cost) {
+    public static long unitsIn(PointCounts.Cost cost) {
         return cost.extra().stream()
                 .filter(count -> count.metric() == BuiltInMetric.COUNT)
                 .mapToLong(MetricCount::value)

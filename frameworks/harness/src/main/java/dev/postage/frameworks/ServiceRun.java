@@ -3,7 +3,7 @@ package dev.postage.frameworks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountsReader;
-import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import java.io.File;
 import java.io.IOException;
@@ -109,7 +109,7 @@ public final class ServiceRun {
 
     /** The rows by name. Tests and listeners are named after their methods, without the class. */
     public static Map<String, Row> rows(RawCounts counts) {
-        return new TreeMap<>(counts.tests().stream().collect(Collectors.toMap(TestCounts::sourceName, Row::of)));
+        return new TreeMap<>(counts.points().stream().collect(Collectors.toMap(PointCounts::sourceName, Row::of)));
     }
 
     /** Runs the program in a folder, and asserts that it succeeds and that the agent could count everything. */

@@ -8,7 +8,7 @@ import dev.postage.agent.collect.snapshot.ThreadSnapshot;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Finds the call paths that counted nothing between two checkpoints, either in their last method or below it. */
+/** Finds the call paths that counted nothing between two marks, either in their last method or below it. */
 final class IdlePaths {
     private IdlePaths() {}
 

@@ -53,7 +53,7 @@ public final class NameResolver {
                 threads.add(counts(thread));
             }
         }
-        return new Snapshot(copy.checkpoint, threads);
+        return new Snapshot(copy.mark, threads);
     }
 
     static boolean matches(String name, List<Pattern> patterns) {

@@ -5,7 +5,7 @@ import dev.postage.agent.boot.PostageTreeNode;
 import dev.postage.agent.collect.snapshot.CallTreeSnapshot;
 import dev.postage.agent.collect.snapshot.CounterSnapshot;
 import dev.postage.agent.collect.snapshot.ThreadSnapshot;
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.Snapshot;
@@ -23,7 +23,7 @@ public final class PathCountsBuilder {
     static final int LAST = 1;
     static final int EXIT = 2;
 
-    private static final int CHECKPOINTS = PathCounts.CHECKPOINTS;
+    private static final int MARKS = PathCounts.MARKS;
 
     private final NameResolver names;
     private final List<Pattern> patterns;
@@ -57,8 +57,8 @@ public final class PathCountsBuilder {
      */
     public void addDeliveries(List<CounterSnapshot> copies, List<Snapshot> snapshots) {
         int exit = copies.size() - 1;
-        if (copies.get(0).checkpoint.kind() != Checkpoint.Kind.FIRST_BEGIN
-                || copies.get(exit - 1).checkpoint.kind() != Checkpoint.Kind.LAST_END) {
+        if (copies.get(0).mark.kind() != Mark.Kind.FIRST_BEGIN
+                || copies.get(exit - 1).mark.kind() != Mark.Kind.LAST_END) {
             addAll(copies);
             return;
         }
@@ -67,7 +67,7 @@ public final class PathCountsBuilder {
         add(copies.get(exit - 1));
         for (ThreadCounts thread : snapshots.get(0).threads()) {
             addToRest(thread, FIRST);
-            // not taken from the last checkpoint, so that a reader still sees whether the paths add up to the
+            // not taken from the last mark, so that a reader still sees whether the paths add up to the
             // deliveries
             addToRest(thread, LAST);
         }
@@ -80,15 +80,15 @@ public final class PathCountsBuilder {
         }
     }
 
-    private void addToRest(ThreadCounts thread, int checkpoint) {
+    private void addToRest(ThreadCounts thread, int mark) {
         PostageTree tree = tree(thread.name());
         long[] rest = rest(tree).counts;
-        rest[1 + checkpoint] += thread.instructions();
-        rest[1 + CHECKPOINTS + checkpoint] += thread.blocks();
-        rest[1 + 2 * CHECKPOINTS + checkpoint] += thread.bytes();
+        rest[1 + mark] += thread.instructions();
+        rest[1 + MARKS + mark] += thread.blocks();
+        rest[1 + 2 * MARKS + mark] += thread.bytes();
         if (metrics > 0) {
             for (MethodCounts method : thread.methods()) {
-                extra.get(tree).add(index(rest(tree)), checkpoint, method.extra());
+                extra.get(tree).add(index(rest(tree)), mark, method.extra());
             }
         }
     }
@@ -98,14 +98,14 @@ public final class PathCountsBuilder {
         long[] rest = rest(tree).counts;
         for (int i = 1; i < tree.number; i++) {
             long[] counts = tree.nodes[i].counts;
-            for (int k = 1; k < counts.length && counts != rest; k += CHECKPOINTS) {
+            for (int k = 1; k < counts.length && counts != rest; k += MARKS) {
                 counts[k + EXIT] = counts[k + LAST];
                 rest[k + FIRST] -= counts[k + FIRST];
                 rest[k + LAST] -= counts[k + FIRST];
                 rest[k + EXIT] -= counts[k + EXIT];
             }
         }
-        // a thread that ran at a checkpoint may have an object under its type that its method does not have yet
+        // a thread that ran at a mark may have an object under its type that its method does not have yet
         for (int k = 1; k < rest.length; k++) {
             rest[k] = Math.max(0, rest[k]);
         }
@@ -123,7 +123,7 @@ public final class PathCountsBuilder {
     private void add(CounterSnapshot copy) {
         for (ThreadSnapshot thread : copy.threads()) {
             if (thread.paths.number > 0 && NameResolver.matches(thread.name, patterns)) {
-                add(thread.paths, tree(thread.name), place(copy.checkpoint.kind()));
+                add(thread.paths, tree(thread.name), place(copy.mark.kind()));
             }
         }
     }
@@ -138,11 +138,11 @@ public final class PathCountsBuilder {
         return tree;
     }
 
-    private static int place(Checkpoint.Kind checkpoint) {
-        return checkpoint == Checkpoint.Kind.FIRST_BEGIN ? FIRST : checkpoint == Checkpoint.Kind.LAST_END ? LAST : EXIT;
+    private static int place(Mark.Kind mark) {
+        return mark == Mark.Kind.FIRST_BEGIN ? FIRST : mark == Mark.Kind.LAST_END ? LAST : EXIT;
     }
 
-    private void add(CallTreeSnapshot copy, PostageTree tree, int checkpoint) {
+    private void add(CallTreeSnapshot copy, PostageTree tree, int mark) {
         PostageTreeNode[] places = new PostageTreeNode[copy.number];
         places[0] = tree.nodes[0];
         PathMetrics pathMetrics = extra.get(tree);
@@ -161,17 +161,14 @@ public final class PathCountsBuilder {
                 places[i] = caller;
             } else if (names.isType(path)) {
                 places[i] = caller;
-                add(tree, caller, names.allocated(path), copy.counts[place], copy.counts[place + 1], checkpoint);
+                add(tree, caller, names.allocated(path), copy.counts[place], copy.counts[place + 1], mark);
             } else {
                 PostageTreeNode named = tree.path(caller, names.method(path), 0, PathCounts.NUMBERS);
-                named.counts[1 + checkpoint] += copy.counts[place];
+                named.counts[1 + mark] += copy.counts[place];
                 names.allocations(
-                        path,
-                        copy.counts,
-                        place,
-                        (type, blocks, bytes) -> add(tree, named, type, blocks, bytes, checkpoint));
+                        path, copy.counts, place, (type, blocks, bytes) -> add(tree, named, type, blocks, bytes, mark));
                 if (metrics > 0) {
-                    pathMetrics.add(index(named), checkpoint, names.metrics(path, copy.counts, place));
+                    pathMetrics.add(index(named), mark, names.metrics(path, copy.counts, place));
                 }
                 places[i] = named;
             }
@@ -180,12 +177,11 @@ public final class PathCountsBuilder {
     }
 
     /** Allocations become child nodes of the method, one per type. */
-    private static void add(
-            PostageTree tree, PostageTreeNode maker, int type, long blocks, long bytes, int checkpoint) {
+    private static void add(PostageTree tree, PostageTreeNode maker, int type, long blocks, long bytes, int mark) {
         if (blocks != 0) {
             long[] sums = tree.path(maker, type, 0, PathCounts.NUMBERS).counts;
-            sums[1 + CHECKPOINTS + checkpoint] += blocks;
-            sums[1 + 2 * CHECKPOINTS + checkpoint] += bytes;
+            sums[1 + MARKS + mark] += blocks;
+            sums[1 + 2 * MARKS + mark] += bytes;
         }
     }
 

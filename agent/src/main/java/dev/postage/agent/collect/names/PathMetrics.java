@@ -10,16 +10,16 @@ import java.util.TreeMap;
 final class PathMetrics {
     private final int metrics;
 
-    /** By the path's index in the counts file, then by checkpoint and by metric. */
+    /** By the path's index in the counts file, then by mark and by metric. */
     private final Map<Integer, long[][]> paths = new TreeMap<>();
 
     PathMetrics(int metrics) {
         this.metrics = metrics;
     }
 
-    void add(int path, int checkpoint, List<MetricCount> counts) {
+    void add(int path, int mark, List<MetricCount> counts) {
         for (int i = 0; i < counts.size(); i++) {
-            of(path)[checkpoint][counts.get(i).metric()] += counts.get(i).value();
+            of(path)[mark][counts.get(i).metric()] += counts.get(i).value();
         }
     }
 
@@ -43,7 +43,7 @@ final class PathMetrics {
     private long[][] of(int path) {
         long[][] values = paths.get(path);
         if (values == null) {
-            values = new long[PathCounts.CHECKPOINTS][metrics];
+            values = new long[PathCounts.MARKS][metrics];
             paths.put(path, values);
         }
         return values;
@@ -53,10 +53,10 @@ final class PathMetrics {
     Map<Integer, List<MetricCount>> counts() {
         Map<Integer, List<MetricCount>> counts = new TreeMap<>();
         for (Map.Entry<Integer, long[][]> path : paths.entrySet()) {
-            for (int checkpoint = 0; checkpoint < PathCounts.CHECKPOINTS; checkpoint++) {
-                List<MetricCount> values = MetricCount.nonZero(path.getValue()[checkpoint], 0);
+            for (int mark = 0; mark < PathCounts.MARKS; mark++) {
+                List<MetricCount> values = MetricCount.nonZero(path.getValue()[mark], 0);
                 if (!values.isEmpty()) {
-                    counts.put(PathCounts.CHECKPOINTS * path.getKey() + checkpoint, values);
+                    counts.put(PathCounts.MARKS * path.getKey() + mark, values);
                 }
             }
         }

@@ -9,8 +9,8 @@ import dev.postage.agent.collect.totals.InvocationDetails;
 import dev.postage.agent.collect.totals.MethodMeters;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.ProductionCounts;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
 import dev.postage.agent.sites.SiteRegistry;
@@ -27,7 +27,7 @@ public final class CodeCountsBuilder {
     private final MethodMeters methods;
     private final Map<Long, Integer> indexes = new HashMap<>();
     private final List<CodeCounts.Unit> units = new ArrayList<>();
-    private final List<CodeCounts.Details> tests = new ArrayList<>();
+    private final List<CodeCounts.Point> tests = new ArrayList<>();
     private final List<ProductionCounts.Scaffolding> scaffolding = new ArrayList<>();
     private final List<ProductionCounts.SetUp> setUps = new ArrayList<>();
 
@@ -38,7 +38,7 @@ public final class CodeCountsBuilder {
     }
 
     /** Adds the next row. */
-    void add(CodeCounts.Details details) {
+    void add(CodeCounts.Point details) {
         tests.add(details);
     }
 
@@ -51,7 +51,7 @@ public final class CodeCountsBuilder {
     }
 
     /** Names the details of a first run and of the later ones. */
-    CodeCounts.Details details(InvocationDetails first, InvocationDetails later) {
+    CodeCounts.Point details(InvocationDetails first, InvocationDetails later) {
         InvocationDetails all = first.plus(later, 1);
         long[] rows = all.code.toArray();
         List<CodeCounts.Use> uses = new ArrayList<>();
@@ -62,11 +62,11 @@ public final class CodeCountsBuilder {
         String problem = all.overflow == null
                 ? all.problem
                 : Recursion.explain(all.problem, all.overflow.getStackTrace(), units);
-        return new CodeCounts.Details(oneTime(first), oneTime(later), uses, all.arguments, problem)
+        return new CodeCounts.Point(oneTime(first), oneTime(later), uses, all.arguments, problem)
                 .with(methods.named(all.inclusive));
     }
 
-    private static TestCounts.Cost oneTime(InvocationDetails runs) {
+    private static PointCounts.Cost oneTime(InvocationDetails runs) {
         return new InvocationCost(runs.oneTime, null, InvocationDetails.NONE).counts();
     }
 

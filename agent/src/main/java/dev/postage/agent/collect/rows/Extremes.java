@@ -2,7 +2,7 @@ package dev.postage.agent.collect.rows;
 
 import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.collect.totals.InvocationDetails;
-import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.PointCounts;
 import java.util.Arrays;
 
 /** The minimum and maximum of each metric over many runs. The latest runs may still grow, as the work that they handed over ends. */
@@ -57,11 +57,11 @@ final class Extremes {
         }
     }
 
-    TestCounts.Cost highest(boolean withScaffolding) {
+    PointCounts.Cost highest(boolean withScaffolding) {
         return counts(highest, withScaffolding);
     }
 
-    TestCounts.Cost lowest(boolean withScaffolding) {
+    PointCounts.Cost lowest(boolean withScaffolding) {
         long[] minimum = empty ? new long[lowest.length] : lowest.clone();
         for (RunTotals run : recent) {
             lower(minimum, run);
@@ -69,7 +69,7 @@ final class Extremes {
         return counts(minimum, withScaffolding);
     }
 
-    private static TestCounts.Cost counts(long[] both, boolean withScaffolding) {
+    private static PointCounts.Cost counts(long[] both, boolean withScaffolding) {
         int from = withScaffolding ? 0 : both.length / 2;
         return new InvocationCost(Arrays.copyOfRange(both, from, from + both.length / 2), null, InvocationDetails.NONE)
                 .counts();

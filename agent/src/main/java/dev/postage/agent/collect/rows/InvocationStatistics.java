@@ -4,9 +4,9 @@ import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.collect.totals.CodeUse;
 import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.ServiceCounts;
-import dev.postage.agent.counts.TestCounts;
 import java.util.List;
 
 /**
@@ -147,7 +147,7 @@ public final class InvocationStatistics {
     }
 
     /** Adds this row to the lists of the counts file, unless no run has ended. */
-    public void addTo(List<TestCounts> counts, List<ServiceCounts.Row> rows, CodeCountsBuilder code) {
+    public void addTo(List<PointCounts> counts, List<ServiceCounts.Row> rows, CodeCountsBuilder code) {
         if (container) {
             addAsSetUp(code);
             return;
@@ -185,10 +185,10 @@ public final class InvocationStatistics {
         }
     }
 
-    private TestCounts counts(InvocationCost ofFirst, InvocationCost ofLater, Extremes range) {
+    private PointCounts counts(InvocationCost ofFirst, InvocationCost ofLater, Extremes range) {
         // a counts file has no source names for set-up
         String name = container ? sourceName.concat(ProductionCounts.CONTAINER) : method.name();
-        return new TestCounts(
+        return new PointCounts(
                 className,
                 new MethodName(method.className(), name, method.descriptor()),
                 runs,

@@ -5,7 +5,7 @@ import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.collect.process.AllocatedBytes;
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.agent.counts.ThreadNames;
 import java.util.ArrayList;
@@ -13,9 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A copy of all threads' counters at one checkpoint. Taking it again reuses its arrays. */
+/** A copy of all threads' counters at one mark. Taking it again reuses its arrays. */
 public final class CounterSnapshot {
-    public Checkpoint checkpoint;
+    public Mark mark;
     private Map<PostageThread, ThreadSnapshot> live = new HashMap<>();
     private List<ThreadSnapshot> threads = List.of();
 
@@ -24,9 +24,9 @@ public final class CounterSnapshot {
      *
      * @param withRequests whether a thread includes the requests that it is working for
      */
-    void take(Checkpoint at, AllocatedBytes allocated, List<ThreadSnapshot> retired, boolean withRequests) {
-        checkpoint = at;
-        boolean byPath = at.kind() != Checkpoint.Kind.DELIVERY_END;
+    void take(Mark at, AllocatedBytes allocated, List<ThreadSnapshot> retired, boolean withRequests) {
+        mark = at;
+        boolean byPath = at.kind() != Mark.Kind.DELIVERY_END;
         List<ThreadSnapshot> taken = new ArrayList<>();
         // without those that have ended since: there may be many in the course of time
         Map<PostageThread, ThreadSnapshot> living = new HashMap<>();

@@ -5,16 +5,16 @@ import dev.postage.agent.boot.PostageDeliveries;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.collect.process.AllocatedBytes;
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes a snapshot of the counters at each checkpoint and keeps those that the counts file will hold. Thread-safe. */
+/** Takes a snapshot of the counters at each mark and keeps those that the counts file will hold. Thread-safe. */
 public final class SnapshotRecorder {
     /**
      * Without a planned number of deliveries any may be the last, so each needs a snapshot. A JVM that counts them separately has no use for
-     * those checkpoints, and gives them up after copying this many counters, which takes about a tenth of a second.
+     * those marks, and gives them up after copying this many counters, which takes about a tenth of a second.
      */
     private static final long UNPLANNED_COUNTERS = 20_000_000;
 
@@ -45,8 +45,8 @@ public final class SnapshotRecorder {
     /** Takes snapshots and discards them, so that the classes involved are loaded and linked before counting begins. */
     public static void tryOut(AllocatedBytes allocated) {
         SnapshotRecorder trial = new SnapshotRecorder(allocated);
-        trial.checkpoint(Checkpoint.Kind.FIRST_BEGIN.code(), 1);
-        trial.checkpoint(Checkpoint.Kind.DELIVERY_END.code(), 1);
+        trial.mark(Mark.Kind.FIRST_BEGIN.code(), 1);
+        trial.mark(Mark.Kind.DELIVERY_END.code(), 1);
         trial.ends(PostageThreads.current());
         trial.finish();
         // the thread goes on after all
@@ -59,19 +59,19 @@ public final class SnapshotRecorder {
      * @param kind 1 before the first delivery, 2 after a delivery
      * @param delivery the delivery, from 1
      */
-    public synchronized void checkpoint(int kind, long delivery) {
-        if (kind == Checkpoint.Kind.FIRST_BEGIN.code()) {
+    public synchronized void mark(int kind, long delivery) {
+        if (kind == Mark.Kind.FIRST_BEGIN.code()) {
             plan = new SnapshotSchedule(PostageDeliveries.expected);
-            keep(new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, delivery));
+            keep(new Mark(Mark.Kind.FIRST_BEGIN, delivery));
             PostageDeliveries.expected = plan.next(0);
             return;
         }
         // a copy of all paths takes long, and those of fewer deliveries than planned are of no use
         if (!pathsOfDeliveries || delivery >= plan.deliveries()) {
-            take(last, new Checkpoint(Checkpoint.Kind.LAST_END, delivery));
+            take(last, new Mark(Mark.Kind.LAST_END, delivery));
         }
         if (plan.keeps(delivery)) {
-            keep(new Checkpoint(Checkpoint.Kind.DELIVERY_END, delivery));
+            keep(new Mark(Mark.Kind.DELIVERY_END, delivery));
         }
         PostageDeliveries.expected = plan.next(delivery);
         copied += PostageDeliveries.separateRows && plan.deliveries() == 0 ? last.size() : 0;
@@ -89,16 +89,16 @@ public final class SnapshotRecorder {
     public synchronized void snapshotIteration(boolean first, long iteration) {
         if (first) {
             forgetIterations();
-            take(firstIteration, new Checkpoint(Checkpoint.Kind.FIRST_BEGIN, iteration + 1));
-        } else if (firstIteration.checkpoint != null) {
-            take(lastIteration, new Checkpoint(Checkpoint.Kind.LAST_END, iteration));
+            take(firstIteration, new Mark(Mark.Kind.FIRST_BEGIN, iteration + 1));
+        } else if (firstIteration.mark != null) {
+            take(lastIteration, new Mark(Mark.Kind.LAST_END, iteration));
         }
     }
 
     /** Drops the snapshots of iterations. */
     public synchronized void forgetIterations() {
-        firstIteration.checkpoint = null;
-        lastIteration.checkpoint = null;
+        firstIteration.mark = null;
+        lastIteration.mark = null;
     }
 
     /** Makes snapshots include the work of requests; to be called before counting begins. */
@@ -111,22 +111,22 @@ public final class SnapshotRecorder {
     /** Drops the snapshots so far, to make room for those of another test. */
     public synchronized void forget() {
         kept.clear();
-        last.checkpoint = null;
+        last.mark = null;
     }
 
-    private void keep(Checkpoint checkpoint) {
+    private void keep(Mark mark) {
         CounterSnapshot copy = new CounterSnapshot();
-        take(copy, checkpoint);
+        take(copy, mark);
         kept.add(copy);
     }
 
-    private void take(CounterSnapshot copy, Checkpoint checkpoint) {
+    private void take(CounterSnapshot copy, Mark mark) {
         List<ThreadSnapshot> ofRequests = requests.isPresent() ? requests.get().sums() : List.of();
         try {
             ended.hold();
             List<ThreadSnapshot> sums = ended.sums();
             sums.addAll(ofRequests);
-            copy.take(checkpoint, allocated, sums, !rowsAsThreads);
+            copy.take(mark, allocated, sums, !rowsAsThreads);
         } finally {
             ended.release();
         }
@@ -143,15 +143,15 @@ public final class SnapshotRecorder {
      */
     public synchronized List<CounterSnapshot> finish() {
         List<CounterSnapshot> copies = new ArrayList<>(kept);
-        if (last.checkpoint != null) {
+        if (last.mark != null) {
             copies.add(last);
         }
-        if (copies.isEmpty() && lastIteration.checkpoint != null) {
+        if (copies.isEmpty() && lastIteration.mark != null) {
             copies.add(firstIteration);
             copies.add(lastIteration);
         }
         CounterSnapshot end = new CounterSnapshot();
-        take(end, new Checkpoint(Checkpoint.Kind.EXIT, 0));
+        take(end, new Mark(Mark.Kind.EXIT, 0));
         copies.add(end);
         return copies;
     }

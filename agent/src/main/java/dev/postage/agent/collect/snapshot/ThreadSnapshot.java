@@ -19,7 +19,7 @@ public final class ThreadSnapshot {
     public final String name;
     public long[][] pages = new long[0][];
 
-    /** The counters by call path; empty unless call paths are recorded and this checkpoint needs them. */
+    /** The counters by call path; empty unless call paths are recorded and this mark needs them. */
     public final CallTreeSnapshot paths = new CallTreeSnapshot();
 
     /** The merged call trees of ended threads; otherwise null. */

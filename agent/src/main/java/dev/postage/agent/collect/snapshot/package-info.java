@@ -1,4 +1,4 @@
 /**
- * Copies the counters of all threads at each checkpoint.
+ * Copies the counters of all threads at each mark.
  */
 package dev.postage.agent.collect.snapshot;

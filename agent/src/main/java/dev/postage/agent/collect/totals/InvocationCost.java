@@ -2,7 +2,7 @@ package dev.postage.agent.collect.totals;
 
 import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.MetricCount;
-import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -70,7 +70,7 @@ public final class InvocationCost {
     }
 
     /** The form for the counts file. A difference between two readings of running threads may be slightly negative, and becomes 0. */
-    public TestCounts.Cost counts() {
+    public PointCounts.Cost counts() {
         long[] numbers = new long[totals.length];
         for (int i = 0; i < numbers.length; i++) {
             numbers[i] = Math.max(0, totals[i]);
@@ -81,7 +81,7 @@ public final class InvocationCost {
                 items.add(new ItemCount(BuiltInMetric.SQL_STATEMENTS.number(), each.text, each.executions));
             }
         }
-        return new TestCounts.Cost(
+        return new PointCounts.Cost(
                 numbers[0], numbers[1], numbers[2], MetricCount.nonZero(numbers, CounterTotals.STANDARD), items);
     }
 

@@ -7,7 +7,7 @@ import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.collect.totals.InvocationDetails;
 import dev.postage.agent.collect.totals.MethodMeters;
 import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.PointCounts;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class InvocationStatisticsTest {
         row.addRequest(instructions(300), null, 3, false);
         row.addRequest(instructions(700), null, 7, true);
 
-        TestCounts counts = counts();
+        PointCounts counts = counts();
         assertThat(counts.runs()).isEqualTo(11);
         assertThat(counts.thrown()).isEqualTo(7);
         assertThat(counts.later().instructions()).isEqualTo(1_000);
@@ -36,7 +36,7 @@ class InvocationStatisticsTest {
         row.addRequest(instructions(5_000), null, 5, false);
         row.addRequest(instructions(200), null, 2, false);
 
-        TestCounts counts = counts();
+        PointCounts counts = counts();
         assertThat(counts.runs()).isEqualTo(3);
         assertThat(counts.first().instructions()).isEqualTo(5_000);
         assertThat(counts.later().instructions()).isEqualTo(200);
@@ -56,8 +56,8 @@ class InvocationStatisticsTest {
         return new InvocationCost(new long[] {count, 0, 0}, null, InvocationDetails.NONE);
     }
 
-    private TestCounts counts() {
-        List<TestCounts> counts = new ArrayList<>();
+    private PointCounts counts() {
+        List<PointCounts> counts = new ArrayList<>();
         row.addTo(counts, new ArrayList<>(), new CodeCountsBuilder(null, null, new MethodMeters()));
         return counts.get(0);
     }

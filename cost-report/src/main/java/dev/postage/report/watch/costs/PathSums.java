@@ -1,10 +1,10 @@
 package dev.postage.report.watch.costs;
 
-import dev.postage.agent.counts.Checkpoint;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PathCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
+import dev.postage.agent.counts.PointCounts.Cost;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,8 +13,8 @@ import java.util.function.BinaryOperator;
 
 /** Adds and subtracts the call trees of several threads and snapshots. */
 final class PathSums {
-    /** The position of {@link Checkpoint.Kind#EXIT} among the checkpoints of a path. */
-    private static final int EXIT = PathCounts.CHECKPOINTS - 1;
+    /** The position of {@link Mark.Kind#EXIT} among the marks of a path. */
+    private static final int EXIT = PathCounts.MARKS - 1;
 
     private final String thread;
     private final Node root = new Node();
@@ -37,7 +37,7 @@ final class PathSums {
     void apply(PathCounts paths, int[] methods, BinaryOperator<Cost> operation) {
         Node[] found = new Node[paths.size()];
         for (int i = 0; i < found.length; i++) {
-            MethodCounts counts = paths.at(i, Checkpoint.Kind.EXIT);
+            MethodCounts counts = paths.at(i, Mark.Kind.EXIT);
             int method = counts.method() == PathCounts.LIMIT_REACHED ? counts.method() : methods[counts.method()];
             Node caller = paths.caller(i) < 0 ? root : found[paths.caller(i)];
             found[i] = nodes.computeIfAbsent(new Call(caller, method), call -> new Node());
@@ -55,9 +55,9 @@ final class PathSums {
             node.index = i;
             int first = PathCounts.NUMBERS * i + EXIT;
             numbers[first] = node.cost.instructions();
-            numbers[first + PathCounts.CHECKPOINTS] = node.cost.blocks();
-            numbers[first + 2 * PathCounts.CHECKPOINTS] = node.cost.bytes();
-            extra.put(PathCounts.CHECKPOINTS * i + EXIT, node.cost.extra());
+            numbers[first + PathCounts.MARKS] = node.cost.blocks();
+            numbers[first + 2 * PathCounts.MARKS] = node.cost.bytes();
+            extra.put(PathCounts.MARKS * i + EXIT, node.cost.extra());
         }
         extra.values().removeIf(List::isEmpty);
         int[] callers = calls.stream().mapToInt(call -> call.caller().index).toArray();

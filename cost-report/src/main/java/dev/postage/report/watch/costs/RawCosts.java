@@ -3,7 +3,7 @@ package dev.postage.report.watch.costs;
 import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MetricCount;
-import dev.postage.agent.counts.TestCounts.Cost;
+import dev.postage.agent.counts.PointCounts.Cost;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.postage.report.watch.costs;
 
 import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.CountsDecoder;
@@ -82,8 +82,8 @@ public record ServiceTotals(
         CountsDecoder decoder = new CountsDecoder(counts);
         Function<Cost, Counts> decode = cost -> decoder.of(cost.with(List.of()));
         Map<String, Row> requests = new TreeMap<>();
-        for (int i = 0; i < counts.tests().size(); i++) {
-            requests.merge(HandledRequests.name(counts.tests().get(i)), row(counts, i, decode), Row::plus);
+        for (int i = 0; i < counts.points().size(); i++) {
+            requests.merge(HandledRequests.name(counts.points().get(i)), row(counts, i, decode), Row::plus);
         }
         Map<String, Counts> background = new TreeMap<>();
         counts.service()
@@ -95,9 +95,9 @@ public record ServiceTotals(
     }
 
     private static Row row(RawCounts counts, int index, Function<Cost, Counts> decode) {
-        TestCounts test = counts.tests().get(index);
+        PointCounts test = counts.points().get(index);
         ServiceCounts.Row row = counts.service().orElseThrow().rows().get(index);
-        CodeCounts.Details details = details(counts, index);
+        CodeCounts.Point details = details(counts, index);
         Counts first = decode.apply(test.first());
         Optional<Counts> highest = row.continued() ? Optional.empty() : Optional.of(decode.apply(test.highest()));
         return new Row(
@@ -108,10 +108,10 @@ public record ServiceTotals(
                 new Runs(test.runs() - 1, decode.apply(test.later()), decode.apply(details.laterOneTime()), highest));
     }
 
-    private static CodeCounts.Details details(RawCounts counts, int index) {
+    private static CodeCounts.Point details(RawCounts counts, int index) {
         return counts.code()
-                .map(code -> code.tests().get(index))
-                .orElseGet(() -> new CodeCounts.Details(RawCosts.ZERO, RawCosts.ZERO, List.of(), 0, ""));
+                .map(code -> code.points().get(index))
+                .orElseGet(() -> new CodeCounts.Point(RawCosts.ZERO, RawCosts.ZERO, List.of(), 0, ""));
     }
 
     private static Set<String> metrics(RawCounts counts) {
@@ -131,11 +131,11 @@ public record ServiceTotals(
         if (counts.coverage().failed().stream().anyMatch(failure -> !failure.isTransient())) {
             problems.add("some classes are not counted; 'postage read' names them");
         }
-        for (int i = 0; i < counts.tests().size(); i++) {
+        for (int i = 0; i < counts.points().size(); i++) {
             String problem = details(counts, i).problem();
             if (!problem.isEmpty()) {
                 problems.add("the cost of "
-                        + HandledRequests.name(counts.tests().get(i)) + " is unknown, because " + problem);
+                        + HandledRequests.name(counts.points().get(i)) + " is unknown, because " + problem);
             }
         }
         return problems;

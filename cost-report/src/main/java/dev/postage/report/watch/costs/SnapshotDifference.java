@@ -3,15 +3,15 @@ package dev.postage.report.watch.costs;
 import static dev.postage.report.watch.costs.RawCosts.ZERO;
 import static dev.postage.report.watch.costs.RawCosts.minus;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.HandlerRow;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.Snapshot;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
 import dev.postage.report.runs.HandledRequests;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,13 +26,13 @@ public final class SnapshotDifference {
     private final RawCounts later;
     private final ServiceCounts earlierService;
     private final ServiceCounts laterService;
-    private final List<TestCounts> tests = new ArrayList<>();
+    private final List<PointCounts> tests = new ArrayList<>();
     private final List<ServiceCounts.Row> rows = new ArrayList<>();
-    private final List<CodeCounts.Details> details = new ArrayList<>();
+    private final List<CodeCounts.Point> details = new ArrayList<>();
     private final Map<String, Cost> background = new TreeMap<>();
 
     private record Key(String className, MethodName method, String sourceName) {
-        Key(TestCounts test) {
+        Key(PointCounts test) {
             this(test.className(), test.method(), test.sourceName());
         }
     }
@@ -65,36 +65,36 @@ public final class SnapshotDifference {
 
     private void subtractRows() {
         Map<Key, Integer> earlierIndexes = new HashMap<>();
-        for (int i = 0; i < earlier.tests().size(); i++) {
-            earlierIndexes.put(new Key(earlier.tests().get(i)), i);
+        for (int i = 0; i < earlier.points().size(); i++) {
+            earlierIndexes.put(new Key(earlier.points().get(i)), i);
         }
-        for (int i = 0; i < later.tests().size(); i++) {
-            Integer earlierIndex = earlierIndexes.get(new Key(later.tests().get(i)));
+        for (int i = 0; i < later.points().size(); i++) {
+            Integer earlierIndex = earlierIndexes.get(new Key(later.points().get(i)));
             if (earlierIndex != null) {
                 subtractRow(earlierIndex, i);
-            } else if (!mayHaveRunEarlier(later.tests().get(i))) {
+            } else if (!mayHaveRunEarlier(later.points().get(i))) {
                 copyRow(i);
             }
         }
     }
 
     /** The row of a handler appears only once there is a second one, but then has all its requests. */
-    private boolean mayHaveRunEarlier(TestCounts test) {
+    private boolean mayHaveRunEarlier(PointCounts test) {
         return HandlerRow.is(test.sourceName())
-                && earlier.tests().stream()
+                && earlier.points().stream()
                         .map(HandledRequests::name)
                         .anyMatch(HandlerRow.parent(test.sourceName())::equals);
     }
 
     private void copyRow(int index) {
-        tests.add(later.tests().get(index));
+        tests.add(later.points().get(index));
         rows.add(laterService.rows().get(index));
-        later.code().ifPresent(code -> details.add(code.tests().get(index)));
+        later.code().ifPresent(code -> details.add(code.points().get(index)));
     }
 
     private void subtractRow(int earlierIndex, int index) {
-        TestCounts before = earlier.tests().get(earlierIndex);
-        TestCounts now = later.tests().get(index);
+        PointCounts before = earlier.points().get(earlierIndex);
+        PointCounts now = later.points().get(index);
         ServiceCounts.Row row = laterService.rows().get(index);
         addLateWork(row, minus(now.first(), before.first()));
         if (now.runs() == before.runs()) {
@@ -115,8 +115,8 @@ public final class SnapshotDifference {
         }
     }
 
-    private static TestCounts continued(TestCounts before, TestCounts now) {
-        return new TestCounts(
+    private static PointCounts continued(PointCounts before, PointCounts now) {
+        return new PointCounts(
                 now.className(),
                 now.method(),
                 now.runs() - before.runs() + 1,
@@ -128,9 +128,9 @@ public final class SnapshotDifference {
                 now.sourceName());
     }
 
-    private static CodeCounts.Details details(CodeCounts earlierCode, int earlierIndex, CodeCounts code, int index) {
-        CodeCounts.Details before = earlierCode.tests().get(earlierIndex);
-        CodeCounts.Details now = code.tests().get(index);
+    private static CodeCounts.Point details(CodeCounts earlierCode, int earlierIndex, CodeCounts code, int index) {
+        CodeCounts.Point before = earlierCode.points().get(earlierIndex);
+        CodeCounts.Point now = code.points().get(index);
         Map<CodeCounts.Unit, Cost> usedBefore = uses(earlierCode, before);
         Map<CodeCounts.Unit, Cost> used = uses(code, now);
         List<CodeCounts.Use> uses = new ArrayList<>();
@@ -143,10 +143,10 @@ public final class SnapshotDifference {
             }
         }
         Cost oneTime = minus(now.laterOneTime(), before.laterOneTime());
-        return new CodeCounts.Details(ZERO, oneTime, uses, now.arguments() - before.arguments(), now.problem());
+        return new CodeCounts.Point(ZERO, oneTime, uses, now.arguments() - before.arguments(), now.problem());
     }
 
-    private static Map<CodeCounts.Unit, Cost> uses(CodeCounts code, CodeCounts.Details details) {
+    private static Map<CodeCounts.Unit, Cost> uses(CodeCounts code, CodeCounts.Point details) {
         Map<CodeCounts.Unit, Cost> costs = new HashMap<>();
         for (CodeCounts.Use use : details.uses()) {
             Cost cost = new Cost(use.instructions(), use.blocks(), use.bytes());
@@ -171,7 +171,7 @@ public final class SnapshotDifference {
                 later.coverage(),
                 threads.methods(),
                 List.of(),
-                List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), threads.counts())),
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), threads.counts())),
                 threads.paths(),
                 List.of(),
                 tests,

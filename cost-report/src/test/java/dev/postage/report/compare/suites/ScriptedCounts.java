@@ -1,11 +1,11 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.ProductionCounts;
@@ -39,7 +39,7 @@ record ScriptedCounts(ScriptedCode main, Path testClasses, Optional<Long> outsid
                 .filter(test -> !test.is("skipped") && !test.is("lost") && !test.is("removed"))
                 .toList();
         Map<CodeCounts.Unit, Integer> units = new LinkedHashMap<>();
-        List<CodeCounts.Details> details = counted.stream()
+        List<CodeCounts.Point> details = counted.stream()
                 .map(test -> test.details(main, unit -> units.computeIfAbsent(unit, any -> units.size())))
                 .toList();
         ProductionCounts production = production(counted, unit -> units.computeIfAbsent(unit, any -> units.size()));
@@ -78,7 +78,7 @@ record ScriptedCounts(ScriptedCode main, Path testClasses, Optional<Long> outsid
                                         .toList()),
                         methods,
                         List.of(),
-                        List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), threads)),
+                        List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), threads)),
                         List.of(),
                         List.of(),
                         counted.stream().map(ScriptedTest::counts).toList(),
@@ -123,7 +123,7 @@ record ScriptedCounts(ScriptedCode main, Path testClasses, Optional<Long> outsid
 
     private Map<MethodName, Long> totals(CodeCounts code, ProductionCounts production) {
         Map<MethodName, Long> totals = new LinkedHashMap<>();
-        Stream.concat(code.tests().stream(), production.setUps().stream().map(ProductionCounts.SetUp::details))
+        Stream.concat(code.points().stream(), production.setUps().stream().map(ProductionCounts.SetUp::details))
                 .flatMap(testDetails -> testDetails.uses().stream())
                 .forEach(use -> {
                     if (code.units().get(use.unit()) instanceof CodeCounts.Method method) {

@@ -5,11 +5,11 @@ import dev.postage.agent.counts.CodeCounts.Use;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.SourceSite;
-import dev.postage.agent.counts.TestCounts;
-import dev.postage.agent.counts.TestCounts.Cost;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.compare.builds.BuildResult.Status;
 import dev.postage.report.cost.methods.MethodCost;
@@ -124,7 +124,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
     ProductionCounts.Scaffolding scaffolding(ToIntFunction<CodeCounts.Unit> index) {
         Map<String, Long> rest = new LinkedHashMap<>(words);
         rest.remove("mocks");
-        TestCounts without = new ScriptedTest(name, rest).counts();
+        PointCounts without = new ScriptedTest(name, rest).counts();
         return new ProductionCounts.Scaffolding(
                 new Cost(number("mocks"), 0, 0),
                 new Cost((runs() - 1) * number("mocks"), 0, 0),
@@ -172,17 +172,17 @@ record ScriptedTest(String name, Map<String, Long> words) {
         return words.getOrDefault("runs", is("retried") ? 2L : 1L);
     }
 
-    TestCounts counts() {
+    PointCounts counts() {
         return counts("runs");
     }
 
-    TestCounts counts(String method) {
+    PointCounts counts(String method) {
         ScriptedTest first = with("first");
         Cost later = total(Math.min(1, runs() - 1), 0);
         MethodName row =
                 is("endpoint") ? new MethodName("", "/" + name, "") : new MethodName(className(), method, "()V");
         long thrown = is("fails") || is("hangs") || is("retried") || is("throws") ? 1 : 0;
-        return new TestCounts(
+        return new PointCounts(
                 row.className(),
                 row,
                 runs(),
@@ -217,7 +217,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
     }
 
     /** @param index gives each unit of code its number in the counts file */
-    CodeCounts.Details details(ScriptedCode code, ToIntFunction<CodeCounts.Unit> index) {
+    CodeCounts.Point details(ScriptedCode code, ToIntFunction<CodeCounts.Unit> index) {
         List<Use> uses = new ArrayList<>(mockito(index));
         if (!is("endpoint")) {
             uses.add(itself(index));
@@ -251,7 +251,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
                 .findFirst()
                 .map(work -> new CodeCounts.HandedOver(
                         work.counts().first(), NONE, NONE, NONE, work.details(code, index), false));
-        return new CodeCounts.Details(
+        return new CodeCounts.Point(
                 new Cost(number("once"), 0, 0),
                 NONE,
                 uses,

@@ -3,8 +3,8 @@ package dev.postage.report.document.format;
 import static dev.postage.report.sample.Samples.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.Handovers;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
@@ -78,13 +78,11 @@ final class HandedOverTest {
         for (long n : List.of(1L, 100L, 200L)) {
             List<Snapshot> snapshots = new ArrayList<>();
             for (Snapshot snapshot : program.counts(n).snapshots()) {
-                long handled = snapshot.checkpoint().kind() == Checkpoint.Kind.EXIT
+                long handled = snapshot.mark().kind() == Mark.Kind.EXIT
                         ? n
-                        : snapshot.checkpoint().delivery();
+                        : snapshot.mark().delivery();
                 snapshots.add(new Snapshot(
-                        snapshot.checkpoint(),
-                        snapshot.threads(),
-                        new Handovers(3 + handled * tasks, handled * dispatches)));
+                        snapshot.mark(), snapshot.threads(), new Handovers(3 + handled * tasks, handled * dispatches)));
             }
             runs.add(Run.withDeliveryPoint(n, program.raw(n, snapshots), ThreadFilter.standard())
                     .withFingerprint(observed));

@@ -2,15 +2,15 @@ package dev.postage.report.measure.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Checkpoint;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.SnapshotRequest;
-import dev.postage.agent.counts.TestCounts;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.Load;
 import dev.postage.report.launch.Processes;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The service is a sleeping process, and a thread answers for its agent with scripted counts. */
 final class IdleWaitTest {
-    private static final TestCounts.Cost NONE = new TestCounts.Cost(0, 0, 0);
+    private static final PointCounts.Cost NONE = new PointCounts.Cost(0, 0, 0);
     private static final String ROW = "Shop.handle";
 
     private final Cleanup cleanup = new Cleanup();
@@ -152,15 +152,15 @@ final class IdleWaitTest {
     }
 
     private static RawCounts snapshot(ServiceCounts.Kind kind, Answer answer) {
-        TestCounts.Cost each = new TestCounts.Cost(1_000, 0, 0);
+        PointCounts.Cost each = new PointCounts.Cost(1_000, 0, 0);
         long requests = answer.requests() + 2;
-        TestCounts test = new TestCounts(
+        PointCounts test = new PointCounts(
                 "Shop",
                 new MethodName("Shop", "handle", "()V"),
                 requests,
                 0,
                 each,
-                new TestCounts.Cost(1_000 * (requests - 1), 0, 0),
+                new PointCounts.Cost(1_000 * (requests - 1), 0, 0),
                 each,
                 each);
         ServiceCounts service = new ServiceCounts(
@@ -169,14 +169,14 @@ final class IdleWaitTest {
                 true,
                 answer.busyThreads(),
                 List.of(new ServiceCounts.Row(kind, false, NONE, NONE)),
-                List.of(new ServiceCounts.Background("consumer", new TestCounts.Cost(answer.background(), 0, 0))));
+                List.of(new ServiceCounts.Background("consumer", new PointCounts.Cost(answer.background(), 0, 0))));
         return new RawCounts(
                 new TreeMap<>(),
                 0,
                 new Coverage(1, 1, 0, 0, List.of(), List.of()),
                 List.of(),
                 List.of(),
-                List.of(new Snapshot(new Checkpoint(Checkpoint.Kind.EXIT, 0), List.of())),
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
                 List.of(),
                 List.of(),
                 List.of(test),

@@ -68,7 +68,7 @@ final class StaticInitialiserTest {
                         raw.snapshots(),
                         raw.paths(),
                         raw.deliverers(),
-                        raw.tests(),
+                        raw.points(),
                         raw.metrics(),
                         raw.live(),
                         raw.mixes(),

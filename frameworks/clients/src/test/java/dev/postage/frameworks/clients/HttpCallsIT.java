@@ -3,7 +3,7 @@ package dev.postage.frameworks.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.MetricCount;
-import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.frameworks.ServiceRun;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HttpCallsIT {
     private static RawCounts counts;
     private static List<String> received;
-    private static List<TestCounts> callers;
+    private static List<PointCounts> callers;
 
     @BeforeAll
     static void run(@TempDir Path folder) throws IOException, InterruptedException {
@@ -31,7 +31,7 @@ class HttpCallsIT {
         }
         counts = run.counts(folder);
         received = Files.readAllLines(folder.resolve(CallingProgram.LOG));
-        callers = counts.tests().stream()
+        callers = counts.points().stream()
                 .filter(test -> test.className().equals(Callers.class.getName()))
                 .toList();
     }
@@ -50,7 +50,7 @@ class HttpCallsIT {
     void aRedirectIsAnotherCallOnlyInVertx() {
         assertThat(callers)
                 .filteredOn(caller -> received("/redirected/", caller) == 0)
-                .extracting(TestCounts::sourceName)
+                .extracting(PointCounts::sourceName)
                 .allMatch(name -> name.endsWith("Minimal") || name.equals("grpc"));
         assertThat(callers)
                 .filteredOn(caller -> handedOverCalls(caller) > 0)
@@ -62,21 +62,21 @@ class HttpCallsIT {
         assertThat(counts.service().orElseThrow().background()).allMatch(threads -> calls(threads.cost()) == 0);
     }
 
-    private static long handedOverCalls(TestCounts caller) {
+    private static long handedOverCalls(PointCounts caller) {
         return counts.code()
                 .orElseThrow()
-                .tests()
-                .get(counts.tests().indexOf(caller))
+                .points()
+                .get(counts.points().indexOf(caller))
                 .handedOver()
                 .map(work -> calls(work.first()) + calls(work.later()))
                 .orElse(0L);
     }
 
-    private static long received(String path, TestCounts caller) {
+    private static long received(String path, PointCounts caller) {
         return Collections.frequency(received, path + caller.sourceName());
     }
 
-    private static long calls(TestCounts.Cost cost) {
+    private static long calls(PointCounts.Cost cost) {
         return cost.extra().stream()
                 .filter(count -> count.metric() == BuiltInMetric.HTTP_CALLS.number())
                 .mapToLong(MetricCount::value)

@@ -4,7 +4,7 @@ import static dev.postage.frameworks.Clients.TIMES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.MetricCount;
-import dev.postage.agent.counts.TestCounts;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.frameworks.ServiceRun;
@@ -72,9 +72,9 @@ class RoundTripsIT {
     }
 
     private static Map<String, Long> byRow(RawCounts counts) {
-        return counts.tests().stream()
+        return counts.points().stream()
                 .collect(Collectors.toMap(
-                        TestCounts::sourceName, row -> roundTrips(row.first()) + roundTrips(row.later())));
+                        PointCounts::sourceName, row -> roundTrips(row.first()) + roundTrips(row.later())));
     }
 
     /** Those of Lettuce and R2DBC. */
@@ -86,7 +86,7 @@ class RoundTripsIT {
                 .sum();
     }
 
-    private static long roundTrips(TestCounts.Cost cost) {
+    private static long roundTrips(PointCounts.Cost cost) {
         return cost.extra().stream()
                 .filter(count -> count.metric() == BuiltInMetric.SOCKET_ROUND_TRIPS.number())
                 .mapToLong(MetricCount::value)

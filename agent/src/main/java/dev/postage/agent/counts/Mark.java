@@ -8,7 +8,7 @@ package dev.postage.agent.counts;
  * @param kind which moment
  * @param delivery the delivery it belongs to, counted from 1; 0 for {@link Kind#EXIT}
  */
-public record Checkpoint(Kind kind, long delivery) {
+public record Mark(Kind kind, long delivery) {
 
     /** Moments at which counters are read. The ordinal is not stored; {@link #code()} is. */
     public enum Kind {

@@ -3,12 +3,12 @@ package dev.postage.agent.counts;
 import java.util.List;
 
 /**
- * The cost of one test or delivery point, including everything it called on its thread. The first run is kept
+ * The cost of one test, listener or endpoint, including everything it called on its thread. The first run is kept
  * separately, because it includes one-time work such as class loading.
  *
  * @param className binary name of the receiver's class, which may have inherited the test; otherwise of the declaring
  *     class
- * @param method the test or delivery point
+ * @param method the method of the test, listener or endpoint
  * @param runs how many runs have ended, at least 1
  * @param thrown how many of them ended with an exception
  * @param first the cost of the run that ended first
@@ -18,7 +18,7 @@ import java.util.List;
  * @param sourceName the name in the source code, which differs from the method's for Spock, Kotest and some Kotlin
  *     functions
  */
-public record TestCounts(
+public record PointCounts(
         String className,
         MethodName method,
         long runs,
@@ -29,7 +29,7 @@ public record TestCounts(
         Cost highest,
         String sourceName) {
     /** A test whose source name is the name of its method. */
-    public TestCounts(
+    public PointCounts(
             String className,
             MethodName method,
             long runs,
@@ -41,12 +41,12 @@ public record TestCounts(
         this(className, method, runs, thrown, first, later, lowest, highest, method.name());
     }
 
-    TestCounts named(String name) {
-        return new TestCounts(className, method, runs, thrown, first, later, lowest, highest, name);
+    PointCounts named(String name) {
+        return new PointCounts(className, method, runs, thrown, first, later, lowest, highest, name);
     }
 
-    TestCounts withItems(List<ItemCount> ofFirst, List<ItemCount> ofLater) {
-        return new TestCounts(
+    PointCounts withItems(List<ItemCount> ofFirst, List<ItemCount> ofLater) {
+        return new PointCounts(
                 className, method, runs, thrown, first.with(ofFirst), later.with(ofLater), lowest, highest, sourceName);
     }
 
