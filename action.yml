@@ -61,6 +61,17 @@ runs:
         name: ${{ inputs.name }}${{ steps.job.outputs.artifact-suffix }}
         path: ${{ runner.temp }}/postage-unfinished.txt
         overwrite: true
+    # The job's JAVA_HOME, PATH, Maven settings and toolchains stay as they are. If this fails, the job's JDK may still do.
+    - name: Get Postage's JDK
+      id: jdk
+      continue-on-error: true
+      if: env.POSTAGE_JAVA_HOME == ''
+      uses: actions/setup-java@v6
+      with:
+        distribution: temurin
+        java-version: "25"
+        set-default: false
+        settings-path: ${{ runner.temp }}/postage-jdk-settings
     - name: Name Postage's jars
       id: jars
       continue-on-error: true
@@ -68,10 +79,11 @@ runs:
       shell: bash
       env:
         CHECKOUT: ${{ github.action_path }}
+        POSTAGE_JAVA_HOME: ${{ env.POSTAGE_JAVA_HOME || steps.jdk.outputs.path }}
       run: |
         # the action's ref can be a tag that moves, or empty
         sources=$(cd "$CHECKOUT" && find pom.xml .mvn ./*/pom.xml ./*/src -type f -exec cksum {} + | LC_ALL=C sort)
-        sum=$({ echo "$sources"; cat "${JAVA_HOME:-}/release" 2>/dev/null || true; } | cksum)
+        sum=$({ echo "$sources"; cat "${POSTAGE_JAVA_HOME:-${JAVA_HOME:-}}/release" 2>/dev/null || true; } | cksum)
         printf 'archive=%s\nkey=%s\n' "$RUNNER_TEMP/postage-jars-${sum%% *}.tar" "postage-jars-$RUNNER_OS-${sum%% *}" >>"$GITHUB_OUTPUT"
     - name: Restore Postage's jars
       continue-on-error: true
@@ -85,6 +97,7 @@ runs:
       shell: bash
       env:
         CHECKOUT: ${{ github.action_path }}
+        POSTAGE_JAVA_HOME: ${{ env.POSTAGE_JAVA_HOME || steps.jdk.outputs.path }}
         ARCHIVE: ${{ steps.jars.outputs.archive }}
         IN_PLACE: ${{ inputs.in-place }}
       run: |
@@ -166,6 +179,7 @@ runs:
       working-directory: ${{ inputs.working-directory }}
       # Every variable here and in the script is local or has Postage's prefix, or it would replace one of the user's in the build.
       env:
+        POSTAGE_JAVA_HOME: ${{ env.POSTAGE_JAVA_HOME || steps.jdk.outputs.path }}
         POSTAGE_ACTION_CHECKOUT: ${{ github.action_path }}
         POSTAGE_ACTION_RUN: ${{ inputs.run }}
         POSTAGE_ACTION_IN_PLACE: ${{ inputs.in-place }}

@@ -45,8 +45,8 @@
     <!-- What becomes of places that only a release knows, and of dependencies, in the poms that others get. -->
     <published.places>remove</published.places>
     <published.dependencies>flatten</published.dependencies>
-    <!-- The jars run in, or with, the JVM that is measured, which may be as old as 17. So do the tests' programs. -->
-    <maven.compiler.release>17</maven.compiler.release>
+    <!-- A module that runs inside a user's program or build overrides this, and says why. -->
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Tests that mvn verify leaves out: what .ci/run runs besides, and what is run by hand alone. -->
     <excluded.tags>ci,by-hand</excluded.tags>
@@ -413,6 +413,7 @@
               <rules>
                 <requireJavaVersion>
                   <version>[25,)</version>
+                  <message>Building Postage takes JDK 25. Install it, and set JAVA_HOME for Maven, or POSTAGE_JAVA_HOME for ./postage.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
                   <version>[3.10,)</version>

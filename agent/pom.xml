@@ -11,6 +11,8 @@
   <description>The agent that counts every bytecode instruction, object and byte of a program, and its file format.</description>
 
   <properties>
+    <!-- Runs inside the measured JVM, which may be as old as 17. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <module.name>dev.postage.agent</module.name>
     <kotlin.version>2.5.0</kotlin.version>
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>

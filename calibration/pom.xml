@@ -228,6 +228,29 @@
           <execution>
             <id>default-compile</id>
             <configuration>
+              <excludes>
+                <exclude>**/workload/**/*.java</exclude>
+                <exclude>**/catalog/*.java</exclude>
+                <exclude>**/counting/CountedProgram.java</exclude>
+                <exclude>**/timing/WorkloadBenchmark.java</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>workloads</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <!-- they run in the measured JVM, and the prices are fitted on JDK 17 -->
+              <release>17</release>
+              <includes>
+                <include>**/workload/**/*.java</include>
+                <include>**/catalog/*.java</include>
+                <include>**/counting/CountedProgram.java</include>
+                <include>**/timing/WorkloadBenchmark.java</include>
+              </includes>
               <proc combine.self="override"/>
               <annotationProcessorPaths combine.children="append">
                 <path>

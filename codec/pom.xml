@@ -11,6 +11,8 @@
   <description>Reads and writes AMQP 1.0 and GMQ messages in place, with no dependencies.</description>
 
   <properties>
+    <!-- Runs inside the fixtures and users' programs, which may be on 17. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <module.name>dev.postage.codec</module.name>
   </properties>
 

@@ -26,6 +26,12 @@
       <artifactId>postage-agent</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- for BuildServer alone, so that the plugins and the command line agree on what a build server is -->
+    <dependency>
+      <groupId>dev.postage</groupId>
+      <artifactId>postage-plugin-support</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- its command lines are sub-commands here -->
     <dependency>
       <groupId>dev.postage</groupId>
@@ -289,6 +295,30 @@
               <includes>
                 <include>**/compare/extension/**/*.java</include>
               </includes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>measured-programs</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>testCompile</goal>
+            </goals>
+            <configuration>
+              <!-- tests measure them on JDK 17 too -->
+              <release>17</release>
+              <testIncludes>
+                <include>**/launch/programs/*.java</include>
+                <include>**/launch/entropy/*.java</include>
+              </testIncludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <testExcludes>
+                <exclude>**/launch/programs/*.java</exclude>
+                <exclude>**/launch/entropy/*.java</exclude>
+              </testExcludes>
             </configuration>
           </execution>
         </executions>

@@ -52,7 +52,7 @@
           <execution>
             <id>default-compile</id>
             <configuration>
-              <!-- a JVM older than 17 must be able to load the launcher, which says what is wrong -->
+              <!-- the launcher runs on the user's JDK, however old, until it has found a JDK 25 -->
               <release>8</release>
               <compilerArgs combine.children="append">
                 <!-- javac calls 8 obsolete -->

@@ -29,6 +29,8 @@
   </modules>
 
   <properties>
+    <!-- These programs are measured on JDK 17 too. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <module.name>dev.postage.frameworks</module.name>
     <!-- never released -->
     <maven.install.skip>true</maven.install.skip>

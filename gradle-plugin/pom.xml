@@ -11,6 +11,8 @@
   <description>Measures what messages cost in a Gradle build, and fails it when they cost more.</description>
 
   <properties>
+    <!-- Runs inside the user's Gradle, which may be on 17. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <module.name>dev.postage.gradle</module.name>
   </properties>
 
@@ -19,18 +21,6 @@
       <groupId>dev.postage</groupId>
       <artifactId>postage-plugin-support</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <!-- for BuildServer alone, so that the plugin and the tests agree on what a build server is -->
-    <dependency>
-      <groupId>dev.postage</groupId>
-      <artifactId>postage-cost-report</artifactId>
-      <version>${project.version}</version>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- becomes a resource in the jar, because Gradle rewrites the classes on a plugin's class path -->
     <dependency>

@@ -11,6 +11,8 @@
   <description>Tests that fail when a message costs more: one annotation for JUnit 5.</description>
 
   <properties>
+    <!-- Runs inside the user's tests, which may be on 17. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <module.name>dev.postage.junit</module.name>
     <!-- whoever has tests has JUnit, and all else is in the jar -->
     <published.dependencies>remove</published.dependencies>

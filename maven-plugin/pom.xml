@@ -12,6 +12,8 @@
   <description>Measures what messages cost in a build, and fails it when they cost more.</description>
 
   <properties>
+    <!-- Runs inside the user's Maven, which may be on 17. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <module.name>dev.postage.maven</module.name>
     <maven.version>3.10.3</maven.version>
     <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>

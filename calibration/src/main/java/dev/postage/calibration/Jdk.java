@@ -1,5 +1,6 @@
 package dev.postage.calibration;
 
+import dev.postage.report.launch.UserJdk;
 import dev.postage.calibration.catalog.Catalog;
 import dev.postage.calibration.workload.Definition;
 import dev.postage.calibration.workload.Role;
@@ -16,7 +17,7 @@ final class Jdk {
     static final int REFERENCE = 17;
 
     @Option(names = "--jdk", paramLabel = "HOME", description = "The JDK that runs the workloads. Default: this one.")
-    Path home = Path.of(System.getProperty("java.home"));
+    Path home = UserJdk.current().home();
 
     JavaHome java() throws LaunchException {
         return JavaHome.choose(Optional.of(home), System.getenv());

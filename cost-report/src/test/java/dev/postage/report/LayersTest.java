@@ -1,5 +1,6 @@
 package dev.postage.report;
 
+import java.util.regex.Pattern;
 import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
@@ -19,9 +20,9 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.postage.report.console.BuildServer;
+import dev.postage.plugin.BuildServer;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.measure.timing.UsageProbe;
+import dev.postage.timing.UsageProbe;
 import dev.postage.report.result.Draft;
 import dev.postage.report.result.Result;
 import java.io.IOException;
@@ -189,17 +190,28 @@ final class LayersTest {
                 .check(MAIN);
     }
 
-    // The Gradle plugin loads the first, and a timed JVM the second.
-    @ParameterizedTest
-    @ValueSource(classes = {BuildServer.class, UsageProbe.class})
-    void classesThatAreLoadedAloneNeedOnlyTheJdk(Class<?> type) {
+    // A timed JVM gets only this class file.
+    @Test
+    void theUsageProbeNeedsOnlyTheJdk() {
         classes()
-                .that()
-                .belongToAnyOf(type)
                 .should()
-                .onlyDependOnClassesThat(
-                        resideInAnyPackage("java..", "com.sun.management").or(equivalentTo(type)))
-                .check(MAIN);
+                .onlyDependOnClassesThat(resideInAnyPackage("java..", "com.sun.management").or(equivalentTo(UsageProbe.class)))
+                .check(new ClassFileImporter().importClasses(UsageProbe.class));
+    }
+
+    // The extensions run in the user's build, and ask for its JDK.
+    @Test
+    void postagesOwnJdkIsNeverTakenForTheUsers() throws IOException {
+        Pattern ownJdk = Pattern.compile("Runtime\\.version\\(|runtimeVersion\\(|getProperty\\(\"java\\.(home|v|runtime|spec)");
+        List<String> asking = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (!file.toString().contains("extension") && ownJdk.matcher(Files.readString(file)).find()) {
+                    asking.add(file.getFileName().toString());
+                }
+            }
+        }
+        assertThat(asking).containsExactly("UserJdk.java");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.postage.start;
 
+import java.util.Objects;
+import java.io.FileNotFoundException;
 import java.io.DataInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -23,7 +25,7 @@ import java.util.zip.ZipEntry;
  * measured program, where none of these libraries may be found: neither their resources, which have other names there, nor
  * their classes, which do not end with {@code .class}.
  *
- * <p>Compiled for Java 8, so that an older JVM can load it and say what is wrong.
+ * <p>Compiled for Java 8, so that an older JVM can load it and {@linkplain Relaunch continue on a newer one}.
  *
  * <p>It uses no class data archive. One would save about a tenth of a trivial command's processor time, but it needs
  * an unpacked copy of this jar, creating it costs more than one use saves, and a build server would create it for
@@ -37,7 +39,6 @@ public final class Launcher extends ClassLoader {
     static final String CLASS = ".classdata";
 
     private static final String MAIN = "dev.postage.report.cli.Main";
-    private static final int OLDEST = 17;
 
     static {
         registerAsParallelCapable();
@@ -64,29 +65,30 @@ public final class Launcher extends ClassLoader {
         }
     }
 
-    /** Runs the command line; ends the JVM with exit code 1 when it is older than Java 17. */
+    /** Runs the command line. The exit code is 1 if there is no JDK that can run it. */
     public static void main(String[] arguments) throws Throwable {
-        String problem = problemWith(System.getProperty("java.specification.version"));
-        if (!problem.isEmpty()) {
-            System.err.println("postage: " + problem);
-            System.exit(1);
-        }
         URL location = Launcher.class.getProtectionDomain().getCodeSource().getLocation();
+        if (!PostageJdk.isRecentEnough(System.getProperty("java.specification.version"))) {
+            System.exit(continueOnNewerJdk(new File(location.toURI()), arguments));
+        }
         Launcher libraries = new Launcher(location);
         Thread.currentThread().setContextClassLoader(libraries);
         try {
-            libraries.loadClass(MAIN).getMethod("main", String[].class).invoke(null, (Object) arguments);
+            libraries.loadClass(MAIN).getMethod("main", String[].class).invoke(null, (Object) Relaunch.originalArguments(arguments));
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
     }
 
-    /** What is wrong with the Java version, or nothing. */
-    static String problemWith(String specificationVersion) {
-        return specificationVersion.startsWith("1.") || Integer.parseInt(specificationVersion) < OLDEST
-                ? "Java " + OLDEST + " or newer is required, but this is Java " + specificationVersion
-                        + ". Install a newer JDK, or point JAVA_HOME to one"
-                : "";
+    private static int continueOnNewerJdk(File jar, String[] arguments) throws IOException, InterruptedException {
+        try {
+            // unlike the map of all variables, this ignores the case of a name on Windows
+            String named = Objects.toString(System.getenv(PostageJdk.VARIABLE), "");
+            return Relaunch.run(PostageJdk.find(named, Objects.toString(System.getenv("PATH"), "")), jar, arguments);
+        } catch (FileNotFoundException e) {
+            System.err.println("postage: " + e.getMessage());
+            return 1;
+        }
     }
 
     /** No library has a class of the parent's, so asking that first would only cost an exception for each class. */

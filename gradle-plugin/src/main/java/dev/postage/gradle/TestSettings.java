@@ -1,6 +1,6 @@
 package dev.postage.gradle;
 
-import dev.postage.report.console.BuildServer;
+import dev.postage.plugin.BuildServer;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.git.BaseChoice;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
-import dev.postage.report.console.BuildServer;
+import dev.postage.plugin.BuildServer;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.ResultWriter;
 import dev.postage.report.launch.Cleanup;

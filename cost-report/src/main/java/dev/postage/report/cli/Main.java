@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.LocaleCheck;
 import dev.postage.report.document.text.LineBreaks;
@@ -22,7 +23,6 @@ public final class Main {
      * process exits.
      */
     public static void main(String[] arguments) {
-
         Optional<String> loss = LocaleCheck.loss(arguments);
         if (loss.isPresent()) {
             LineBreaks.of("postage: " + loss.get()).forEach(System.err::println);
@@ -42,6 +42,7 @@ public final class Main {
                 }),
                 "stop");
         Runtime.getRuntime().addShutdownHook(stop);
+        endWithLauncher();
         int code;
         try {
             Console console = Console.ofProcess();
@@ -56,6 +57,17 @@ public final class Main {
         // After a signal, leave the exit to it: once the hooks have finished, System.exit would halt with our code.
         if (stop.getState() == Thread.State.NEW) {
             System.exit(code);
+        }
+    }
+
+    /** A launcher that has continued on this JVM passes signals on, but it cannot do so if it is killed. */
+    private static void endWithLauncher() {
+        if (System.getProperty(UserJdk.PROPERTY) != null) {
+            ProcessHandle.current()
+                    .parent()
+                    .ifPresent(launcher -> {
+                        var _ = launcher.onExit().thenRun(() -> System.exit(ExitCode.FAILED.code()));
+                    });
         }
     }
 

@@ -6,7 +6,7 @@ import dev.postage.report.check.junit.TestEntry;
 import dev.postage.report.check.junit.TestMeter;
 import dev.postage.report.check.junit.TestMeters;
 import dev.postage.report.check.junit.TestOutcome;
-import dev.postage.report.console.BuildServer;
+import dev.postage.plugin.BuildServer;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.JobAnnotations;
 import dev.postage.report.document.ReportDocument;

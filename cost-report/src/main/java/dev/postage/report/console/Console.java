@@ -1,5 +1,6 @@
 package dev.postage.report.console;
 
+import dev.postage.plugin.BuildServer;
 import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.files.OutputFile;

@@ -1,5 +1,6 @@
 package dev.postage.report.console;
 
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.ReportDocument;
@@ -239,7 +240,7 @@ public final class ResultWriter {
 
     private List<String> localFolders() {
         Stream<String> ofJvm =
-                Stream.of("user.home", "java.io.tmpdir", "java.home").map(System::getProperty);
+                Stream.of(System.getProperty("user.home"), System.getProperty("java.io.tmpdir"), UserJdk.current().home().toString());
         Stream<String> ofJob = Stream.of("TMPDIR", "POSTAGE_CACHE", "GITHUB_WORKSPACE", "CI_PROJECT_DIR", "WORKSPACE")
                 .flatMap(name -> Stream.ofNullable(console.environment().get(name)));
         return Stream.of(Stream.of(console.directory().toString()), ofJvm, ofJob)

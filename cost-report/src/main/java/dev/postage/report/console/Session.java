@@ -31,7 +31,7 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) {
     }
 
     /**
-     * The JDK in this folder; by default that of {@code JAVA_HOME}, or the one that runs Postage.
+     * The JDK in this folder; by default that of {@code JAVA_HOME}, or the one that Postage was started with.
      *
      * @throws UsageException if the chosen folder holds no supported JDK
      */

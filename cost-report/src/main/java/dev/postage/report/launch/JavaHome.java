@@ -18,56 +18,64 @@ public record JavaHome(Path home, int feature) {
     private static final int OLDEST = 17;
 
     /**
-     * The Java for measured programs: the requested one, else {@code JAVA_HOME}, else the one that is running.
+     * The Java for measured programs: the requested one, else {@code JAVA_HOME}, else the {@link UserJdk}.
      *
      * @throws LaunchException if that folder contains no Java 17 or later
      */
     public static JavaHome choose(Optional<Path> requested, Map<String, String> environment) throws LaunchException {
         if (requested.isPresent()) {
-            return at(requested.get(), "--java");
+            return at(requested.get(), "--java", "Point it to");
         }
         String variable = environment.getOrDefault("JAVA_HOME", "");
-        return variable.isBlank()
-                ? new JavaHome(
-                        Path.of(System.getProperty("java.home")),
-                        Runtime.version().feature())
-                : at(Path.of(variable), "JAVA_HOME");
+        return variable.isBlank() ? UserJdk.current().measurable() : at(Path.of(variable), "JAVA_HOME", "Point it to");
     }
 
     /** Whether the folder contains Java 17 or later. */
     static boolean isUsable(Path home) {
-        try {
-            return feature(home, "") >= OLDEST;
-        } catch (LaunchException unknown) {
-            return false;
-        }
+        return feature(home).orElse(0) >= OLDEST;
     }
 
-    private static JavaHome at(Path home, String origin) throws LaunchException {
+    /**
+     * The Java in a folder.
+     *
+     * @param origin what has chosen the folder, for an error
+     * @param remedy how to choose another one; "a JDK 17 or newer" follows
+     */
+    static JavaHome at(Path home, String origin, String remedy) throws LaunchException {
+        Optional<Integer> feature = feature(home);
+        String fault;
         if (!Files.isExecutable(executable(home))) {
-            throw unusable(origin, home, "has no bin/java");
+            fault = "has no bin/java";
+        } else if (feature.isEmpty()) {
+            fault = "has no 'release' file with a JAVA_VERSION";
+        } else if (feature.get() < OLDEST) {
+            fault = "is Java " + feature.get();
+        } else {
+            return new JavaHome(home.toAbsolutePath().normalize(), feature.get());
         }
-        int feature = feature(home, origin);
-        if (feature < OLDEST) {
-            throw unusable(origin, home, "is Java " + feature);
-        }
-        return new JavaHome(home.toAbsolutePath().normalize(), feature);
+        throw new LaunchException(
+                origin + " is " + home + ", which " + fault + ". " + remedy + " a JDK " + OLDEST + " or newer");
     }
 
-    private static int feature(Path home, String origin) throws LaunchException {
-        Properties release = new Properties();
+    private static Optional<Integer> feature(Path home) {
+        try {
+            return releaseFile(home)
+                    .map(release -> release.getProperty("JAVA_VERSION", "").replace("\"", ""))
+                    .map(version -> Runtime.Version.parse(legacy(version)).feature());
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Empty if it is missing or unreadable. */
+    static Optional<Properties> releaseFile(Path home) {
         try (Reader reader = Files.newBufferedReader(home.resolve("release"))) {
+            Properties release = new Properties();
             release.load(reader);
-            String version = release.getProperty("JAVA_VERSION", "").replace("\"", "");
-            return Runtime.Version.parse(legacy(version)).feature();
-        } catch (IOException | IllegalArgumentException e) {
-            throw unusable(origin, home, "has no 'release' file with a JAVA_VERSION");
+            return Optional.of(release);
+        } catch (IOException | IllegalArgumentException _) {
+            return Optional.empty();
         }
-    }
-
-    private static LaunchException unusable(String origin, Path home, String fault) {
-        return new LaunchException(
-                origin + " is " + home + ", which " + fault + ". Point it to a JDK " + OLDEST + " or newer");
     }
 
     /** Turns {@code 1.8.0_392} into {@code 8}; that form was dropped in Java 9. */

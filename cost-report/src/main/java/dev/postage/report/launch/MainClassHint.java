@@ -24,7 +24,7 @@ final class MainClassHint {
         if (main.equals("java") || main.endsWith(".bin.java")) {
             return Optional.of(". Leave out 'java' and give only its arguments");
         }
-        ClassFiles classes = new ClassFiles(classPath);
+        ClassFiles classes = new ClassFiles(classPath.locations());
         List<String> near = classes.find(main).isPresent() ? List.of() : SimilarNames.to(main, classes.names());
         if (!near.isEmpty()) {
             return Optional.of(". Use the fully qualified class name: '" + near.get(0) + "'");

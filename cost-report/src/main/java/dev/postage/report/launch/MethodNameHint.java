@@ -22,7 +22,7 @@ public final class MethodNameHint {
     private final ClassFiles classes;
 
     public MethodNameHint(ClassPath classPath) {
-        this.classes = new ClassFiles(classPath);
+        this.classes = new ClassFiles(classPath.locations());
     }
 
     /**

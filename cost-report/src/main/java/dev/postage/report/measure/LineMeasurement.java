@@ -63,7 +63,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
      */
     LineCosts of(Cost cost, List<String> classes) throws InterruptedException {
         try {
-            SourceMatcher sources = new SourceMatcher(runs.plan().program().classPath());
+            SourceMatcher sources = sourceMatcher(cost);
             CallTree withEntries =
                     tree(cost, cost.figures().messages(), cost.figures().steady(), classes);
             warnIfRough(cost, withEntries);
@@ -81,7 +81,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
             return LineCosts.failed("the messages are too expensive");
         }
         List<String> classes = ownCode(earlier.runs());
-        SourceMatcher sources = new SourceMatcher(runs.plan().program().classPath());
+        SourceMatcher sources = sourceMatcher(earlier);
         long larger = earlier.runs().upper().n() / divisor;
         long deliveries = whole.deliveries() / divisor;
         if (!hasLoop(earlier, larger, deliveries)) {
@@ -97,12 +97,17 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
 
     private LineCosts lines(CallTree withEntries, Cost cost, List<String> classes, SourceMatcher sources) {
         Program program = runs.plan().program();
+        ClassFiles files = new ClassFiles(program.classPath(), cost.runs().fingerprint().javaRelease());
         CallTree tree = MethodEntries.removedFrom(withEntries);
         LineCosts lines = LineCosts.of(tree, owners.with(OwnCode.of(cost.runs().fingerprint())))
                 .withSources(sources::of)
-                .withMethods(new TreeMethods(new ClassFiles(program.classPath())::find).in(withEntries))
+                .withMethods(new TreeMethods(files::find).in(withEntries))
                 .withCalls(CallSites.of(tree, classes), CallSites.NONE);
-        return new WasteSearch(program).addTo(lines, tree, cost, new RepeatedWork(watched));
+        return new WasteSearch(files, program).addTo(lines, tree, cost, new RepeatedWork(watched));
+    }
+
+    private SourceMatcher sourceMatcher(Cost cost) {
+        return new SourceMatcher(runs.plan().program().classPath(), cost.runs().fingerprint().javaRelease());
     }
 
     /** Adds the lines of the cold start to those that the cost has. If the run fails, it has only those. */

@@ -55,7 +55,8 @@ record ServicePaths(ServiceRounds service) {
                 ? service.plan().sizes()
                 : Sizes.NONE;
         try {
-            SourceMatcher sources = new SourceMatcher(program.classPath());
+            int javaRelease = any.runs().fingerprint().javaRelease();
+ SourceMatcher sources = new SourceMatcher(program.classPath(), javaRelease);
             List<ServiceSnapshot> all = byPath(
                     any.runs().lower().n(),
                     any.figures().messages(),
@@ -67,8 +68,9 @@ record ServicePaths(ServiceRounds service) {
             LoadRound round = ServiceRounds.checked(lastFullRound(snapshots));
             SizeRounds smaller = SizeRounds.of(sizes, snapshots);
             Owners owners = request.owners().with(OwnCode.of(any.runs().fingerprint()));
-            TreeMethods methods = new TreeMethods(new ClassFiles(program.classPath())::find);
-            WasteSearch waste = new WasteSearch(program);
+            ClassFiles classes = new ClassFiles(program.classPath(), javaRelease);
+ TreeMethods methods = new TreeMethods(classes::find);
+            WasteSearch waste = new WasteSearch(classes, program);
             List<Judged> explained = new ArrayList<>();
             for (Judged judged : rows) {
                 if (!wanted.test(judged)) {

@@ -28,8 +28,8 @@ public final class WasteSearch {
     private final SourceFiles sources;
     private final Set<Directive> used = new HashSet<>();
 
-    WasteSearch(Program program) {
-        this(new ClassFiles(program.classPath()), new SourceFiles(program.directory(), Map.of()));
+    WasteSearch(ClassFiles classes, Program program) {
+        this(classes, new SourceFiles(program.directory(), Map.of()));
     }
 
     public WasteSearch(ClassFiles classes, SourceFiles sources) {

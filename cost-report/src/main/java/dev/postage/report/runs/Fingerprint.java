@@ -108,6 +108,11 @@ public record Fingerprint(SortedMap<String, String> entries) {
         entries = Collections.unmodifiableSortedMap(new TreeMap<>(Redaction.entries(entries)));
     }
 
+    /** The feature release of the measured JDK, such as 17. */
+    public int javaRelease() {
+        return Runtime.Version.parse(entries.getOrDefault(JAVA_VERSION, "17")).feature();
+    }
+
     /** This fingerprint with more entries; an entry of the same name is replaced. */
     public Fingerprint with(Map<String, String> more) {
         TreeMap<String, String> all = new TreeMap<>(entries);

@@ -1,6 +1,6 @@
 package dev.postage.report.watch;
 
-import dev.postage.report.console.BuildServer;
+import dev.postage.plugin.BuildServer;
 import dev.postage.report.console.Console;
 import dev.postage.report.document.text.PlainText;
 import java.io.File;

@@ -1,5 +1,6 @@
 package dev.postage.report.it;
 
+import dev.postage.report.launch.TestedJava;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
@@ -38,6 +39,7 @@ record CommandLineRun(int exitCode, String out, String err) {
     /** @param variables are added to the command's environment */
     static CommandLineRun of(Path folder, Map<String, String> variables, Command command) throws IOException {
         Map<String, String> environment = new HashMap<>(System.getenv());
+        environment.put("JAVA_HOME", TestedJava.home().toString());
         environment.putAll(variables);
         // Reports of tests have no place in the summary of the job that runs them.
         environment.put("GITHUB_STEP_SUMMARY", folder.resolve("summary.md").toString());

@@ -1,5 +1,6 @@
 package dev.postage.report.it;
 
+import dev.postage.report.launch.TestedJava;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.DocumentException;
@@ -47,6 +48,7 @@ record JmhProject(Path folder, String release) {
                         errors,
                         errors,
                         "-g",
+"--release=" + Math.min(TestedJava.release(), Runtime.version().feature()),
                         "-cp",
                         compilePath,
                         "-processor",

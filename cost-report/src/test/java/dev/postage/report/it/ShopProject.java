@@ -1,5 +1,6 @@
 package dev.postage.report.it;
 
+import dev.postage.report.launch.TestedJava;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cli.TestConsole;
@@ -190,6 +191,7 @@ record ShopProject(Path folder) {
 
     private CommandLineRun run(String cache, String place, String... command) throws IOException {
         Map<String, String> variables = new HashMap<>(System.getenv());
+        variables.put("JAVA_HOME", TestedJava.home().toString());
         variables.put("POSTAGE_CACHE", cache);
         variables.remove("GITHUB_STEP_SUMMARY");
         TestConsole console = new TestConsole(folder.resolve("shop").resolve(place), variables);

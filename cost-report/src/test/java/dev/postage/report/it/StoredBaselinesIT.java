@@ -1,5 +1,6 @@
 package dev.postage.report.it;
 
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.sample.Sources;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The baselines of earlier releases, with sizes, a service and a benchmark, still gate today's measurements. */
 @Tag("ci")
 @Tag("each-jdk")
-@EnabledOnJre(value = JRE.JAVA_17, disabledReason = "the baselines were saved on Java 17")
+@EnabledIfSystemProperty(named = "jdk", matches = "17", disabledReason = "the baselines were saved on Java 17")
 final class StoredBaselinesIT {
     @TempDir
     private Path folder;

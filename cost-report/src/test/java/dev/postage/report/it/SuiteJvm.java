@@ -1,5 +1,6 @@
 package dev.postage.report.it;
 
+import dev.postage.report.launch.TestedJava;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.launch.AgentJar;
@@ -40,7 +41,7 @@ final class SuiteJvm {
     static void run(Path folder, String name, String agentOptions, List<String> arguments) throws Exception {
         String options = "out=" + name + ".counts," + classCache() + (agentOptions.isEmpty() ? "" : "," + agentOptions);
         List<String> words = new ArrayList<>();
-        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.add(TestedJava.home().resolve("bin/java").toString());
         words.addAll(CommandLineProcess.FLAGS);
         words.add("-javaagent:" + AgentJar.find() + "=" + options);
         words.addAll(arguments);

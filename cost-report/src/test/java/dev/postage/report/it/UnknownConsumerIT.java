@@ -1,5 +1,6 @@
 package dev.postage.report.it;
 
+import dev.postage.report.launch.TestedJava;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -161,7 +162,7 @@ final class UnknownConsumerIT {
     @Tag("each-jdk")
     @Test
     void asksToSaveABaselineAgainThatHasNoGuessedHandlers() throws IOException {
-        assumeTrue(Runtime.version().feature() == 17, "the baseline was saved on Java 17");
+        assumeTrue(TestedJava.release() == 17, "the baseline was saved on Java 17");
         write("", "Bus.subscribe(order -> { pack(order); ship(order); });");
         Files.copy(
                 Path.of("src/test/resources/baselines/service-rows-1.txt"),

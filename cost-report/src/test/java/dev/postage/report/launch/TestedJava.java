@@ -1,5 +1,6 @@
 package dev.postage.report.launch;
 
+import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,17 @@ public final class TestedJava {
 
     /** The folder of the one that {@code -Djdk=17} or {@code 21} asks for, else of the running one. */
     public static Path home() {
-        return home(Integer.getInteger("jdk", Runtime.version().feature()));
+        return home(release());
+    }
+
+    /** Its feature release. */
+    public static int release() {
+        return Integer.getInteger("jdk", Runtime.version().feature());
+    }
+
+    /** What the compiler of the running JDK needs to write classes that the tested one can load. */
+    public static List<String> compilerOptions() {
+        return release() < Runtime.version().feature() ? List.of("--release", Integer.toString(release())) : List.of();
     }
 
     /** The folder of that release. If it is missing, the test is skipped, or fails if {@code CI=true}. */

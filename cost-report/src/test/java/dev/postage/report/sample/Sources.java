@@ -1,5 +1,6 @@
 package dev.postage.report.sample;
 
+import dev.postage.report.launch.TestedJava;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -27,6 +28,9 @@ public final class Sources {
         Path texts = Files.createTempDirectory(Files.createDirectories(folder).getParent(), "src");
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString(), "-cp", classPath));
         arguments.addAll(List.of(options));
+        if (!arguments.contains("--release")) {
+ arguments.addAll(TestedJava.compilerOptions());
+ }
         for (Map.Entry<String, String> source : sources.entrySet()) {
             arguments.add(Files.writeString(texts.resolve(source.getKey() + ".java"), source.getValue())
                     .toString());

@@ -1,5 +1,6 @@
 package dev.postage.report.bench.output;
 
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.console.Console;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.Cleanup;
@@ -57,9 +58,9 @@ public final class CodecBenchmarks {
                         + ". Unpack the release archive, which includes them, and run its postage script"));
     }
 
-    private static List<String> command(Path folder, List<String> words) {
+    private static List<String> command(Path folder, List<String> words) throws LaunchException {
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                UserJdk.current().measurable().executable().toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dfile.encoding=UTF-8",

@@ -1,5 +1,6 @@
 package dev.postage.report.check.junit;
 
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -108,10 +109,7 @@ public final class TestMeter implements TestCheck.Meter, Listener {
                 .map(File::new)
                 .map(jar -> jar.getName() + " " + jar.length());
         Stream<String> counted = Stream.of(
-                        System.getProperty("java.vendor"),
-                        Runtime.version(),
-                        System.getProperty("os.name"),
-                        System.getProperty("os.arch"),
+                        UserJdk.current().identity(), System.getProperty("os.name"),
                         plan.inheritedOptions(),
                         plan.rules().inside(),
                         plan.rules().clock(),

@@ -1,5 +1,6 @@
 package dev.postage.report.check.junit;
 
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
@@ -49,7 +50,7 @@ public final class TestMeters {
      */
     public TestMeter of(ScenarioPlan plan, long messages, TestMode mode) throws LaunchException {
         if (engine.isEmpty()) {
-            JavaHome home = JavaHome.choose(Optional.of(Path.of(System.getProperty("java.home"))), environment);
+            JavaHome home = UserJdk.current().measurable();
             Setting setting =
                     new Setting(Setting.jvm(home, Mode.quickest(home), environment), TIME_LIMIT, Optional.empty());
             engine = Optional.of(

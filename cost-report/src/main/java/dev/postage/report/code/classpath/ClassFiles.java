@@ -21,17 +21,35 @@ import org.objectweb.asm.tree.MethodNode;
  * the jars are indexed once, on first use. Not thread-safe.
  */
 public final class ClassFiles implements Function<String, Set<MethodKey>> {
+    /** The last release that ignores the versioned classes of a multi-release jar. */
+    private static final int UNVERSIONED = 8;
 
     private final List<Path> locations;
+    private final int javaRelease;
     private Optional<List<CodeSource>> sources = Optional.empty();
 
-    public ClassFiles(ClassPath classPath) {
-        this(classPath.locations());
+    /**
+     * The classes that a measured JVM loads.
+     *
+     * @param javaRelease its feature release, which chooses among the classes of a multi-release jar
+     */
+    public ClassFiles(ClassPath classPath, int javaRelease) {
+        this.locations = classPath.locations();
+        this.javaRelease = javaRelease;
     }
 
-    /** @param locations the absolute paths of jars and class folders, in search order */
+    /**
+     * The classes whatever the JVM, so without the versioned classes of multi-release jars.
+     *
+     * @param locations the absolute paths of jars and class folders, in search order
+     */
     public ClassFiles(List<Path> locations) {
         this.locations = List.copyOf(locations);
+        this.javaRelease = UNVERSIONED;
+    }
+
+    int javaRelease() {
+        return javaRelease;
     }
 
     /** The methods that a class refers to; none if it is not found. */
@@ -54,20 +72,20 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
     }
 
     /** The readable classes that declare these methods, sorted by name. */
-    List<ClassFile> declaring(Set<MethodKey> methods, int javaRelease) {
+    List<ClassFile> declaring(Set<MethodKey> methods) {
         Set<String> names = methods.stream().map(MethodKey::className).collect(Collectors.toSet());
-        return new TreeMap<>(findAll(names, javaRelease))
+        return new TreeMap<>(findAll(names))
                 .values().stream().flatMap(file -> ClassFile.of(file).stream()).toList();
     }
 
     /** The class file for a binary name. */
     public Optional<byte[]> find(String className) {
         return Optional.ofNullable(
-                findAll(Set.of(className), Runtime.version().feature()).get(className));
+                findAll(Set.of(className)).get(className));
     }
 
     /** The class files for many binary names, by name. It opens each jar once, and leaves out the classes that it does not find. */
-    private Map<String, byte[]> findAll(Set<String> classNames, int javaRelease) {
+    private Map<String, byte[]> findAll(Set<String> classNames) {
         Map<String, String> missing = new HashMap<>();
         classNames.forEach(name -> missing.put(ClassFile.pathOf(name), name));
         Map<String, byte[]> found = new HashMap<>();
@@ -93,7 +111,6 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
 
     /** The Java release that a multi-release jar has this class for; 0 for any other class. */
     int releaseOf(String className) {
-        int javaRelease = Runtime.version().feature();
         return containerOf(className)
                 .map(container -> container.releaseOf(ClassFile.pathOf(className), javaRelease))
                 .orElse(0);
@@ -112,7 +129,7 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
         String file = ClassFile.pathOf(className);
         for (CodeSource source : sources()) {
             if (!source.container()
-                    .read(Set.of(file), Runtime.version().feature())
+                    .read(Set.of(file), javaRelease)
                     .isEmpty()) {
                 return source.container().written(file);
             }
@@ -122,7 +139,7 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
 
     /** The class files of all classes. */
     public Collection<byte[]> all() {
-        return findAll(Set.copyOf(names()), Runtime.version().feature()).values();
+        return findAll(Set.copyOf(names())).values();
     }
 
     /** The binary names of all classes. */

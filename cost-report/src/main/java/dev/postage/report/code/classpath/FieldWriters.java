@@ -44,7 +44,7 @@ public final class FieldWriters {
     /** @param methods those that are not on the class path are left out */
     public FieldWriters(ClassFiles classes, Set<MethodKey> methods) {
         this.classes = classes;
-        for (ClassFile file : classes.declaring(methods, Runtime.version().feature())) {
+        for (ClassFile file : classes.declaring(methods)) {
             ClassNode type = file.parse();
             type.methods.stream()
                     .filter(method -> methods.contains(MethodKey.normalised(file.name(), method.name, method.desc)))

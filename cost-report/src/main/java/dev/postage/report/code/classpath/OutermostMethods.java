@@ -29,7 +29,7 @@ public final class OutermostMethods {
                 .collect(Collectors.toSet());
         Set<String> signatures = named.stream().map(OutermostMethods::signature).collect(Collectors.toSet());
         Map<MethodKey, Set<String>> callees = new HashMap<>();
-        for (ClassFile file : classes.declaring(named, Runtime.version().feature())) {
+        for (ClassFile file : classes.declaring(named)) {
             for (ClassFile.Call call : file.callsOf(caller -> named.contains(normalised(caller)))) {
                 MethodKey caller = normalised(call.caller());
                 String callee = signature(call.callee());

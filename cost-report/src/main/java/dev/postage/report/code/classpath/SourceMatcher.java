@@ -40,10 +40,14 @@ public final class SourceMatcher {
     private final Project project;
     private final Map<String, SourceVersion> versions = new HashMap<>();
 
-    /** Create it before the program runs, so that it rejects files that are edited meanwhile. */
-    public SourceMatcher(ClassPath classPath) {
+    /**
+     * Create it before the program runs, so that it rejects files that are edited meanwhile.
+     *
+     * @param javaRelease the feature release of the measured JVM
+     */
+    public SourceMatcher(ClassPath classPath, int javaRelease) {
         this.classPath = classPath;
-        classes = new ClassFiles(classPath);
+        classes = new ClassFiles(classPath, javaRelease);
         sources = new SourceFiles(classPath.directory(), Map.of());
         project = new Project(List.of(classPath.directory().toAbsolutePath()));
     }

@@ -46,16 +46,14 @@ public final class UncountedCalls {
      * that was not taken. Calls made by the JDK's own classes are not found, except for the loops of {@code CRC32C}.
      *
      * @param executed the methods that ran for each message
-     * @param fingerprint of their run
      */
-    public static List<String> in(Set<MethodKey> executed, ClassFiles classes, Fingerprint fingerprint) {
-        String version = fingerprint.entries().getOrDefault("java.runtime.version", "17");
-        int javaRelease = Runtime.Version.parse(version).feature();
+    public static List<String> in(Set<MethodKey> executed, ClassFiles classes) {
+        int javaRelease = classes.javaRelease();
         SortedSet<String> found = new TreeSet<>();
         if (executed.stream().anyMatch(UncountedCalls::isBulkChecksum)) {
             found.add(CRC32C + ".update");
         }
-        for (ClassFile file : classes.declaring(executed, javaRelease)) {
+        for (ClassFile file : classes.declaring(executed)) {
             for (ClassFile.Call call : file.callsOf(executed::contains)) {
                 String name = call.callee().className() + "." + call.callee().name();
                 if (javaRelease

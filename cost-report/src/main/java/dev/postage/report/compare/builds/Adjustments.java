@@ -1,5 +1,6 @@
 package dev.postage.report.compare.builds;
 
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.document.text.PlainText;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -91,7 +92,7 @@ public record Adjustments(Map<Kind, List<String>> reported, List<String> rewritt
         return !has(Kind.OLD_JAVA) || has(Kind.NEWER_JAVA)
                 ? Optional.empty()
                 : Optional.of("Tests for Java " + PlainText.enumerated(values(Kind.OLD_JAVA)) + " ran on Java "
-                        + Runtime.version().feature() + ", because the agent needs Java 17 or newer.");
+                        + UserJdk.current().forOldTests().feature() + ", because the agent needs Java 17 or newer.");
     }
 
     /** The note for a change of JDK, with the versions of Java that were used. */
@@ -118,7 +119,7 @@ public record Adjustments(Map<Kind, List<String>> reported, List<String> rewritt
         if (has(Kind.NEWER_JAVA)) {
             text.append(", on Java " + PlainText.enumerated(values(Kind.NEWER_JAVA)));
         } else if (has(Kind.OLD_JAVA)) {
-            text.append(", on Java " + Runtime.version().feature());
+            text.append(", on Java " + UserJdk.current().forOldTests().feature());
             text.append(" instead of " + PlainText.enumerated(values(Kind.OLD_JAVA)));
         }
         if (has(Kind.LEFT_OUT)) {

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.builds;
 
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.compare.tools.BuildWrapper;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,8 +80,7 @@ public record SuiteAgent(Path jar, Path classCache, List<String> options, boolea
         List<String> defaults = new ArrayList<>(inPlace ? List.of() : List.of(STACK_SIZE, NO_FUZZING_PROBES));
         defaults.addAll(JIT_OPTIONS);
         exchange.set("default-options", defaults);
-        Path java = Path.of(System.getProperty("java.home"), "bin", BuildWrapper.WINDOWS ? "java.exe" : "java");
-        exchange.set("java", List.of(java));
+        exchange.set("java", List.of(UserJdk.current().forOldTests().executable()));
         List<String> forOldJava = new ArrayList<>(List.of("-XX:+IgnoreUnrecognizedVMOptions"));
         ONCE_OPEN.forEach(name -> forOldJava.add(opening(name)));
         exchange.set("old-java-options", forOldJava);

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.cache;
 
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.files.Sha256;
 import dev.postage.report.runs.Redaction;
@@ -97,12 +98,12 @@ record BuildEnvironment(Map<String, String> variables) {
                 .toList();
     }
 
-    /** The JDK that runs Postage usually compiles the project too. */
+    /** The user's JDK usually compiles the project too. */
     private static String machine() {
         return String.join(
                 ", ",
                 System.getProperty("os.name"),
-                Runtime.version().toString(),
+                UserJdk.current().identity(),
                 Runtime.getRuntime().availableProcessors() + " processors",
                 Locale.getDefault().toString(),
                 ZoneId.systemDefault().getId(),

@@ -13,9 +13,6 @@ import java.util.stream.Stream;
  * charset, and silently replaces any character that it lacks with a question mark.
  */
 final class ArgumentEncoding {
-    /** Since this release, arguments are encoded in the locale's charset. Earlier releases use the default charset. */
-    private static final int BY_LOCALE = 18;
-
     private static final char LOST = '\uFFFD';
 
     private ArgumentEncoding() {}
@@ -29,7 +26,7 @@ final class ArgumentEncoding {
         if (File.separatorChar == '/') {
             requireEncodable(command, charset());
         } else if (command.words().get(0).endsWith("java.exe")) {
-            requireInCodePage(command.words(), Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8")));
+            requireInCodePage(command.words(), charset());
         }
     }
 
@@ -67,8 +64,6 @@ final class ArgumentEncoding {
     }
 
     private static Charset charset() {
-        return Runtime.version().feature() < BY_LOCALE
-                ? Charset.defaultCharset()
-                : Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
+        return Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.postage.report.measure.timing;
 
+import dev.postage.timing.UsageProbe;
 import dev.postage.report.launch.AgentPath;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
@@ -78,15 +79,10 @@ final class ProbedJvm implements Stopwatch {
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().putValue("Premain-Class", UsageProbe.class.getName());
         String name = UsageProbe.class.getName().replace('.', '/') + ".class";
-        // postage.jar hides the classes of the command line under another extension
-        try (InputStream in = resource(name).or(() -> resource(name + "data")).orElseThrow();
+        try (InputStream in = UsageProbe.class.getResourceAsStream("/" + name);
                 JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
             out.putNextEntry(new JarEntry(name));
             in.transferTo(out);
         }
-    }
-
-    private static Optional<InputStream> resource(String name) {
-        return Optional.ofNullable(UsageProbe.class.getResourceAsStream("/" + name));
     }
 }

@@ -26,7 +26,7 @@ final class ClassFilesTest {
     private Path folder;
 
     private Set<MethodKey> called(String classPath) {
-        return new ClassFiles(ClassPath.of(List.of("-cp", classPath, NAME), folder)).apply(NAME);
+        return new ClassFiles(ClassPath.of(List.of("-cp", classPath, NAME), folder), 17).apply(NAME);
     }
 
     private static byte[] classFile() throws IOException {
@@ -55,7 +55,7 @@ final class ClassFilesTest {
         Files.createDirectories(file.getParent());
         Files.write(file, classFile());
         Files.write(folder.resolve("modules/app/module-info.class"), new byte[0]);
-        assertThat(new ClassFiles(ClassPath.of(List.of("-p", "modules", "-m", "app"), folder)).apply(NAME))
+        assertThat(new ClassFiles(ClassPath.of(List.of("-p", "modules", "-m", "app"), folder), 17).apply(NAME))
                 .contains(CLOCK);
         Files.createDirectory(folder.resolve("jars"));
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(folder.resolve("jars/app.jar")))) {
@@ -63,7 +63,7 @@ final class ClassFilesTest {
             jar.write(classFile());
         }
         ClassPath program = ClassPath.of(List.of("--module-path", "jars", "--module=app/" + NAME), folder);
-        assertThat(new ClassFiles(program).apply(NAME)).contains(CLOCK);
+        assertThat(new ClassFiles(program, 17).apply(NAME)).contains(CLOCK);
     }
 
     @Test

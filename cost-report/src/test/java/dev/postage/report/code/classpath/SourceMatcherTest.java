@@ -65,7 +65,7 @@ final class SourceMatcherTest {
     }
 
     private String problem(String... command) {
-        return new SourceMatcher(ClassPath.of(List.of(command), folder))
+        return new SourceMatcher(ClassPath.of(List.of(command), folder), 17)
                 .of("shop.Tariff", "Tariff.java")
                 .problem()
                 .orElse("");
@@ -117,7 +117,7 @@ final class SourceMatcherTest {
         run("jar", "cf", folder + "/app.jar", "-C", folder + "/target/classes", ".");
 
         assertThat(problem("-cp", "target/classes", "Main")).isEmpty();
-        assertThat(new SourceMatcher(ClassPath.of(List.of("-jar", "app.jar"), folder))
+        assertThat(new SourceMatcher(ClassPath.of(List.of("-jar", "app.jar"), folder), 17)
                         .of("shop.Tariff", "Tariff.java")
                         .digest())
                 .contains(SourceText.of(newer, text.getBytes(StandardCharsets.UTF_8))

@@ -106,8 +106,7 @@ final class UncountedCallsTest {
     private static List<String> uncounted(String words, Map<String, String> environment) {
         return UncountedCalls.in(
                 Set.of(new MethodKey("lib.Curve$Point", "height", "()V")),
-                new ClassFiles(ClassPath.of(List.of(words.split(" ")), environment, folder)),
-                new Fingerprint(new TreeMap<>(Map.of(Fingerprint.JAVA_VERSION, "17"))));
+                new ClassFiles(ClassPath.of(List.of(words.split(" ")), environment, folder), 17));
     }
 
     private static byte[] calling(String function) {

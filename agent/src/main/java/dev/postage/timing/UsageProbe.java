@@ -1,4 +1,4 @@
-package dev.postage.report.measure.timing;
+package dev.postage.timing;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
@@ -19,6 +19,7 @@ import java.util.concurrent.locks.LockSupport;
  * it. It uses arrays instead of collections, whose type profiles it would share with the program. Only this class file
  * is copied into the agent's jar, so it must have no nested class.
  */
+@SuppressWarnings("deprecation") // threadId() does not exist on 17, where getId() is the only way
 public final class UsageProbe implements Runnable {
     /** The JVM forgets a thread that has ended, so up to this much of its processor time is missed. */
     private static final long PERIOD_NS = 10_000_000;

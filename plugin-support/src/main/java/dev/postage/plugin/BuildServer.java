@@ -1,4 +1,4 @@
-package dev.postage.report.console;
+package dev.postage.plugin;
 
 import java.util.List;
 import java.util.Locale;
@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Recognises a build server by the variables that it sets for its jobs. The Gradle plugin loads this class on its own. */
+/** Recognises a build server by the variables that it sets for its jobs. The plugins and the command line must agree on it. */
 public final class BuildServer {
     private static final List<String> VARIABLES = List.of(
             "CI",

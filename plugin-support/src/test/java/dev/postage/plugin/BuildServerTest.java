@@ -1,4 +1,4 @@
-package dev.postage.report.console;
+package dev.postage.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
