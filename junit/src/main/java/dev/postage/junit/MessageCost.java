@@ -59,9 +59,6 @@ public @interface MessageCost {
      */
     String[] inside() default {};
 
-    /** Has no effect: the tasks that the counted methods hand to executors and new threads are always counted. */
-    boolean follow() default false;
-
     /**
      * For a test that calls a server in its own JVM: count the server's side of these requests, with the work that they hand over,
      * instead of the test's body. Each is an endpoint such as {@code "GET /orders/{id}"} or a listener such as

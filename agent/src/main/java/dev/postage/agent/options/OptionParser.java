@@ -112,9 +112,6 @@ final class OptionParser {
             case "own" -> own.add(value);
             case "snapshots" -> snapshotSeconds = OptionValues.interval(value);
             case "inside" -> inside.add(OptionValues.inside(value));
-            // these two have no effect: tasks are always followed, and JaCoCo is never counted
-            case "follow" -> OptionValues.choice(key, value, "on", "off");
-            case "jacoco" -> OptionValues.choice(key, value, "skip", "count");
             case "expect" -> expected = OptionValues.number(key, value);
             case "metrics" -> metrics.add(value);
             case "retained" -> retained = OptionValues.choice(key, value, "on", "off");

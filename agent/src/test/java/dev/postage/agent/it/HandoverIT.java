@@ -57,7 +57,7 @@ class HandoverIT {
 
     @Test
     void aTaskThatRunsOnTheCallersThreadIsNotHandedOver() throws IOException {
-        RawCounts counts = program(List.of("direct")).with("follow=off").quick().counts(folder);
+        RawCounts counts = program(List.of("direct")).quick().counts(folder);
         assertThat(work(counts)).isEqualTo(WORK);
         assertThat(counts.fingerprint()).doesNotContainKeys("program.followedTasks", "program.pendingTasks");
     }

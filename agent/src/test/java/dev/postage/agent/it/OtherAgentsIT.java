@@ -55,7 +55,7 @@ class OtherAgentsIT {
     void neverCountsTheProbesOfJacoco(String place) throws IOException {
         Path out = folder.resolve("run.counts");
         String jacoco = OtherAgentKind.JACOCO.word(folder);
-        String own = own(OtherAgentKind.JACOCO, out) + ",jacoco=count";
+        String own = own(OtherAgentKind.JACOCO, out);
         run(OtherAgentKind.JACOCO, place.equals("before") ? List.of(jacoco, own) : List.of(own, jacoco));
 
         RawCounts counts = CountsReader.read(out);

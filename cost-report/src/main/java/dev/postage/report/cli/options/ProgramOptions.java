@@ -72,12 +72,6 @@ public final class ProgramOptions {
     private List<String> inside = new ArrayList<>();
 
     @Option(
-            names = "--follow",
-            description = "Has no effect: --inside always counts the tasks that its methods hand over.")
-    @SuppressWarnings("UnusedVariable")
-    private boolean follow;
-
-    @Option(
             names = "--exclude",
             paramLabel = "GLOB",
             description = "Classes to exclude from counting; can be repeated.")
