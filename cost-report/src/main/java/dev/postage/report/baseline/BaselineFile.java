@@ -46,7 +46,7 @@ public record BaselineFile(String name, boolean exists, SortedMap<String, Record
                 .filter(row -> services.contains(row.service()) && !scenarios.containsKey(row.scenario()))
                 .forEach(row -> all.remove(row.scenario()));
         scenarios.forEach(
-                (scenario, now) -> all.merge(scenario, now, (before, same) -> new EntryUpdate(before, now).merged()));
+                (scenario, now) -> all.merge(scenario, now, (before, _) -> new EntryUpdate(before, now).merged()));
         return new BaselineFile(name, exists, all);
     }
 

@@ -32,8 +32,8 @@ final class BaselineReader {
         lines.subList(Header.LINES, lines.size()).stream()
                 .filter(readElsewhere.negate())
                 .forEach(this::add);
-        converted = !file.contains(lines.get(0));
-        last = file.get(file.size() - 1);
+        converted = !file.contains(lines.getFirst());
+        last = file.getLast();
     }
 
     /**
@@ -50,7 +50,7 @@ final class BaselineReader {
     static SortedMap<String, Recorded> readOrEmpty(Path file) {
         try {
             return Files.isRegularFile(file) ? read(file) : new TreeMap<>();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return new TreeMap<>();
         }
     }
@@ -60,8 +60,8 @@ final class BaselineReader {
         SortedMap<String, Recorded> entries = parse(
                 file,
                 text,
-                lines -> new BaselineReader(lines, line -> false).entries(BaselineReader::isFromThisVersion));
-        entries.replaceAll((scenario, entry) -> EntryMigration.of(entry));
+                lines -> new BaselineReader(lines, _ -> false).entries(BaselineReader::isFromThisVersion));
+        entries.replaceAll((_, entry) -> EntryMigration.of(entry));
         return entries;
     }
 
@@ -73,7 +73,7 @@ final class BaselineReader {
     static SavedSuite readSuite(String name, String file, String text) throws BaselineFormatException {
         return parse(file, text, lines -> {
             SuiteFileReader more = new SuiteFileReader();
-            return more.suite(new BaselineFile(name, true, ofSuite(lines, more).entries(conditions -> true)));
+            return more.suite(new BaselineFile(name, true, ofSuite(lines, more).entries(_ -> true)));
         });
     }
 
@@ -111,7 +111,7 @@ final class BaselineReader {
 
     /** Some editors drop the final line feed, so its absence only suggests a cut if the last line has a problem too. */
     private static <T> T withUnfinishedLine(List<Line> lines, Function<List<Line>, T> reader) {
-        Line last = lines.get(lines.size() - 1);
+        Line last = lines.getLast();
         T result;
         try {
             result = reader.apply(lines);

@@ -107,7 +107,7 @@ public final class Baselines {
         Path file = file(name);
         try {
             return new BaselineFile(name, true, new DetailFiles(folder).complete(name, BaselineReader.read(file)));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return BaselineFile.missing(name);
         }
     }

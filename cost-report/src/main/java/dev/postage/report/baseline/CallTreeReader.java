@@ -84,7 +84,7 @@ final class CallTreeReader {
         if (total.any(sum -> Math.abs(sum) > Fields.MAX_NUMBER)) {
             throw fields.damaged("the counts add up to more than " + Fields.MAX_NUMBER);
         }
-        int call = builder.call(stack.isEmpty() ? -1 : stack.get(stack.size() - 1), method);
+        int call = builder.call(stack.isEmpty() ? -1 : stack.getLast(), method);
         builder.add(call, self);
         stack.add(call);
     }

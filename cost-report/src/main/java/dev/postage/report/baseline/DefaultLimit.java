@@ -35,7 +35,7 @@ public record DefaultLimit(MetricId metric, BigDecimal percent, BigDecimal floor
 
     /** The limits that a profile sets on these metrics, in their order. */
     public static List<DefaultLimit> of(LimitProfile profile, List<MetricId> metrics) {
-        return of(metric -> profile, metrics);
+        return of(_ -> profile, metrics);
     }
 
     /** The same if the profile depends on the metric. */

@@ -28,7 +28,7 @@ record DetailFiles(Path folder) {
             Files.createDirectories(folder.resolve(NAME));
             OutputFile.write(folder.resolve(NAME).resolve(".gitignore"), "*\n");
             OutputFile.write(file(name), BaselineWriter.text(detailed));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // reports then name packages
         }
     }

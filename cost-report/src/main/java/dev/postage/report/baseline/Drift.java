@@ -81,7 +81,7 @@ record Drift(SortedMap<String, SortedMap<String, Counts>> byMethod) {
     /** Drops the drift of entries that were rewritten, which has not lapsed if they got the same numbers as at some earlier time. */
     Drift without(Set<String> digests) {
         SortedMap<String, SortedMap<String, Counts>> all = new TreeMap<>(byMethod);
-        all.replaceAll((method, line) -> new TreeMap<>(line));
+        all.replaceAll((_, line) -> new TreeMap<>(line));
         all.values().forEach(line -> line.keySet().removeIf(digests::contains));
         all.values().removeIf(Map::isEmpty);
         return new Drift(all);
@@ -92,7 +92,7 @@ record Drift(SortedMap<String, SortedMap<String, Counts>> byMethod) {
         SortedMap<String, SortedMap<String, Counts>> all = new TreeMap<>();
         for (Line line : lines) {
             Fields fields = line.values();
-            SortedMap<String, Counts> changes = all.computeIfAbsent(fields.name(), method -> new TreeMap<>());
+            SortedMap<String, Counts> changes = all.computeIfAbsent(fields.name(), _ -> new TreeMap<>());
             while (fields.hasNext()) {
                 read(fields.word(), line, changes);
             }

@@ -85,7 +85,7 @@ final class EntrySection {
         if (earlier != null) {
             throw line.repeats(key.toString(), earlier);
         }
-        byKind.computeIfAbsent(kind.intern(), absent -> new ArrayList<>(1)).add(line);
+        byKind.computeIfAbsent(kind.intern(), _ -> new ArrayList<>(1)).add(line);
         last = line;
     }
 
@@ -107,7 +107,7 @@ final class EntrySection {
         if (!has(kind)) {
             throw heading.damaged(Line.quote(heading.text()) + " has no '" + kind + "' line");
         }
-        return all(kind).get(0);
+        return all(kind).getFirst();
     }
 
     /** The fields after the first word of each line of a kind. */

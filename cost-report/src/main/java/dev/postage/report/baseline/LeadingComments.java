@@ -34,7 +34,7 @@ final class LeadingComments {
                     .filter(line -> GENERATED.stream().noneMatch(line::startsWith))
                     .map(line -> line + "\n")
                     .collect(Collectors.joining());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }

@@ -168,6 +168,6 @@ record Noise(Recorded lower, Recorded higher, Measure measure) {
         if (limits.isEmpty()) {
             return messages / RARE_EVENT_DIVISOR;
         }
-        return limits.get(0).floor().multiply(BigDecimal.valueOf(messages)).longValue() / LIMIT_FLOOR_DIVISOR;
+        return limits.getFirst().floor().multiply(BigDecimal.valueOf(messages)).longValue() / LIMIT_FLOOR_DIVISOR;
     }
 }

@@ -46,7 +46,7 @@ public record RecordedTree(
                 messages,
                 unit,
                 jdk,
-                tree.map((method, counts) -> TimeEstimate.removedFrom(counts)),
+                tree.map((_, counts) -> TimeEstimate.removedFrom(counts)),
                 metrics.stream().filter(metric -> !metric.type().isTime()).toList(),
                 packages);
     }

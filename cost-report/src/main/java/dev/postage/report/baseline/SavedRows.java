@@ -33,7 +33,7 @@ public record SavedRows(
                 .forEach((name, entry) ->
                         digests.put(Drift.digest(name, entry), Drift.digest(entryNames.apply(name), entry)));
         SortedMap<String, SortedMap<String, Counts>> lines = rekeyed(drift.byMethod(), methodNames);
-        lines.replaceAll((method, line) -> rekeyed(line, digest -> digests.getOrDefault(digest, digest)));
+        lines.replaceAll((_, line) -> rekeyed(line, digest -> digests.getOrDefault(digest, digest)));
         return new SavedRows(
                 new BaselineFile(baseline, true, rekeyed(file.scenarios(), entryNames)),
                 rekeyed(details, entryNames),

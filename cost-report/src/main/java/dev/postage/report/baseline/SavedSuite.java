@@ -154,7 +154,7 @@ public record SavedSuite(SavedRows rows, SavedCode code, boolean strict, Optiona
             Counts change = drift.combine(own(), (more, total) -> Math.max(more, -total));
             Counts accepted = change.combine(
                             own(), (more, total) -> (total + Math.max(Math.min(0, more), -total / 2)) / runs())
-                    .filter(key -> false);
+                    .filter(_ -> false);
             Entry moved = adjusted(change, Counts.ZERO);
             Details known = moved.details.orElseThrow().withAccepted(strict ? Optional.empty() : Optional.of(accepted));
             return new Entry(name, moved.costs, Optional.of(known));

@@ -25,7 +25,7 @@ record Settings(Columns columns, List<MetricId> metrics, List<DefaultLimit> limi
     /** Reads the settings of a section. The thousands of entries of a suite have only a few, so each is read once. */
     static Function<EntrySection, Settings> reader(EntrySection shared, Columns columns) {
         Map<List<String>, Settings> known = new HashMap<>();
-        return own -> known.computeIfAbsent(own.texts(KINDS), texts -> read(shared, own, columns));
+        return own -> known.computeIfAbsent(own.texts(KINDS), _ -> read(shared, own, columns));
     }
 
     private static Settings read(EntrySection shared, EntrySection own, Columns standard) {

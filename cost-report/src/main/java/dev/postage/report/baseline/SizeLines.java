@@ -115,7 +115,7 @@ public final class SizeLines {
     private static List<Long> sizes(Fields fields) {
         List<Long> sizes = new ArrayList<>(List.of(fields.number(1)));
         while (fields.hasNext()) {
-            sizes.add(fields.number(sizes.get(sizes.size() - 1) + 1));
+            sizes.add(fields.number(sizes.getLast() + 1));
         }
         return sizes;
     }

@@ -54,7 +54,7 @@ final class SourceLineFormat {
                     .forEach((action, counts) -> text.add(String.join(
                             " ", "call", method, id, Escapes.escape(action), columns.format(counts, messages))));
         }
-        text.add(0, code.toString());
+        text.addFirst(code.toString());
         return text;
     }
 

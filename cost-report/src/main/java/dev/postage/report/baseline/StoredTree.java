@@ -31,7 +31,7 @@ public record StoredTree(String file, int lastLine, RecordedTree recorded, boole
         // an old file has fewer metrics than a new tree of the same program
         List<String> labels = recorded.metrics().stream().map(MetricId::label).toList();
         List<CallTree.Call> more =
-                other.tree().map((method, counts) -> counts.retaining(labels)).calls();
+                other.tree().map((_, counts) -> counts.retaining(labels)).calls();
         if (own.size() < more.size()
                 && more.get(own.size()).caller() >= 0
                 && more.subList(0, own.size()).equals(own)) {

@@ -45,7 +45,7 @@ final class SuiteFileReader {
         Header.read(lines, earlier.matches() ? first : SuiteFileWriter.VERSION);
         int shared = lines.stream().map(Line::text).toList().indexOf(BaselineWriter.SHARED);
         if (shared < 0) {
-            throw lines.get(lines.size() - 1).cutOff("the final section 'all scenarios' is missing");
+            throw lines.getLast().cutOff("the final section 'all scenarios' is missing");
         }
         lines.subList(Header.LINES, shared).forEach(this::add);
         List<Line> unfolded = new ArrayList<>(List.of(lines.get(0).with(BaselineWriter.VERSION), lines.get(1)));
@@ -81,7 +81,7 @@ final class SuiteFileReader {
         List<Line> section = IntStream.range(0, parts.length)
                 .mapToObj(part -> line.with((part == 0 ? "" : "  ") + parts[part]))
                 .toList();
-        String name = section.get(0).values().rest();
+        String name = section.getFirst().values().rest();
         entries.merge(name, section, (one, other) -> {
             duplicates.add(name);
             return ownInstructions(one) >= ownInstructions(other) ? one : other;
@@ -114,7 +114,7 @@ final class SuiteFileReader {
         if (version < 10) {
             // these digests leave out feature files, and data outside the default folders
             details.replaceAll(
-                    (name, known) -> known.withData(known.input().data().map(SavedTestData.PARTIAL::concat)));
+                    (_, known) -> known.withData(known.input().data().map(SavedTestData.PARTIAL::concat)));
         }
         SavedRows rows = new SavedRows(file, details, Drift.read(drift), duplicates);
         SavedCode code = more.code(complete, resourcesListed);

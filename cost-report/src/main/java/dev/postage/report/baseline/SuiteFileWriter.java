@@ -97,7 +97,7 @@ final class SuiteFileWriter {
     /** A lambda joins the method that declares it. */
     private void add(String method, String line) {
         paragraphs
-                .computeIfAbsent(LAMBDA.matcher(method).replaceAll(""), name -> new ArrayList<>())
+                .computeIfAbsent(LAMBDA.matcher(method).replaceAll(""), _ -> new ArrayList<>())
                 .add(line);
     }
 

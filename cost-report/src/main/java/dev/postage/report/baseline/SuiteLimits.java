@@ -90,11 +90,11 @@ public final class SuiteLimits {
     private static List<DefaultLimit> strict(List<LimitProfile> refinements, List<MetricId> metrics) {
         return STRICT.computeIfAbsent(
                 List.of(List.copyOf(refinements), List.copyOf(metrics)),
-                any -> DefaultLimit.of(
+                _ -> DefaultLimit.of(
                         metric -> refinements.stream()
                                 .filter(profile ->
                                         profile.ownGrowth(metric.type()).isPresent())
-                                .reduce(LimitProfile.STRICT, (earlier, later) -> later),
+                                .reduce(LimitProfile.STRICT, (_, later) -> later),
                         metrics));
     }
 }

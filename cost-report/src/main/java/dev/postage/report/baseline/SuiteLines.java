@@ -137,7 +137,7 @@ final class SuiteLines {
 
     void readResource(Line line) {
         Fields fields = line.values();
-        SortedSet<String> digests = resources.computeIfAbsent(fields.name(), name -> new TreeSet<>());
+        SortedSet<String> digests = resources.computeIfAbsent(fields.name(), _ -> new TreeSet<>());
         while (fields.hasNext()) {
             digests.add(fields.word());
         }
@@ -147,7 +147,7 @@ final class SuiteLines {
     void readMethod(Line line) {
         Fields fields = line.fields();
         (fields.word().equals(CODE) ? classes : unloaded)
-                .computeIfAbsent(fields.name(), name -> new ArrayList<>())
+                .computeIfAbsent(fields.name(), _ -> new ArrayList<>())
                 .add(method(fields));
     }
 
@@ -220,7 +220,7 @@ final class SuiteLines {
         String kind = fields.word();
         scenario = kind.equals("scenario") ? Optional.of(fields.rest()) : Optional.empty();
         methods = kind.equals(CODE)
-                ? Optional.of(classes.computeIfAbsent(fields.rest(), name -> new ArrayList<>()))
+                ? Optional.of(classes.computeIfAbsent(fields.rest(), _ -> new ArrayList<>()))
                 : Optional.empty();
         return methods.isPresent();
     }

@@ -83,7 +83,7 @@ final class SuiteUpdate {
         entries.values().removeIf(entry -> outdated.test(entry.fingerprint()));
         // if one entry lacked the operating system, all others would have to repeat it
         Fingerprint now = suite.fingerprint();
-        entries.replaceAll((name, entry) ->
+        entries.replaceAll((_, entry) ->
                 PlatformChange.between(entry.fingerprint(), now).isEmpty() ? entry.with(now) : entry);
         if (suite.hasTests()) {
             entries.keySet().removeAll(earlier.vanishedFrom(suite).keySet());
@@ -153,7 +153,7 @@ final class SuiteUpdate {
             boolean cutShort = test.isFailing()
                     && (action != Renewal.Action.KEEP || earlier.testData().wasFailing(test));
             Optional<String> data = cutShort ? Optional.of(digest.orElse("") + SavedTestData.FAILED) : digest;
-            details.computeIfPresent(key(test.method(), Phase.COLD), (name, known) -> known.withData(data));
+            details.computeIfPresent(key(test.method(), Phase.COLD), (_, known) -> known.withData(data));
         }
     }
 
@@ -164,7 +164,7 @@ final class SuiteUpdate {
         Counts now = test.own(phase).map(total -> Math.round(scale * total));
         Counts before = written.own().plus(earlier.rows().drift().of(written.name(), written.costs()));
         drift.put(
-                Drift.digest(written.name(), written.costs()), now.minus(before).filter(key -> false));
+                Drift.digest(written.name(), written.costs()), now.minus(before).filter(_ -> false));
     }
 
     private void rewrite(TestCost test) {

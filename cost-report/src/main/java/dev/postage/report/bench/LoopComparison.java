@@ -22,7 +22,7 @@ public record LoopComparison(String loop, String over, int rounds, Interval time
             between(loops.get(i), loops.get(i - 1)).ifPresent(comparisons::add);
         }
         if (loops.size() > 2) {
-            between(loops.get(loops.size() - 1), loops.get(0)).ifPresent(comparisons::add);
+            between(loops.getLast(), loops.getFirst()).ifPresent(comparisons::add);
         }
         return comparisons;
     }

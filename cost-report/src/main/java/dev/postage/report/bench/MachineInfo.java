@@ -39,7 +39,7 @@ final class MachineInfo {
                     .map(line -> line.substring(line.indexOf(':') + 1).strip())
                     .findFirst()
                     .orElse("");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }
@@ -64,7 +64,7 @@ final class MachineInfo {
                     .start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return process.waitFor() == 0 ? output.strip() : "";
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }

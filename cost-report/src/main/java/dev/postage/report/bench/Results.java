@@ -25,7 +25,7 @@ public record Results(int schema, boolean complete, Conditions conditions, List<
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .changeDefaultNullHandling(unused -> JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL))
+            .changeDefaultNullHandling(_ -> JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL))
             .withConfigOverride(Optional.class, type -> type.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.SET)))
             .build();
 

@@ -27,7 +27,7 @@ public record ScenarioThroughput(
     /** The fraction of the messages that were published while the first loop ran, 0 to 1. The rest were queued beforehand. */
     public double publishedDuringRun() {
         return SampleStatistics.median(
-                loops.get(0).samples(),
+                loops.getFirst().samples(),
                 sample -> (double) sample.feeding().fedMessages()
                         / (sample.consumer().messages() + 1));
     }

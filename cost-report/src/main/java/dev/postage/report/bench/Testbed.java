@@ -120,7 +120,7 @@ final class Testbed {
     private <T> T read(String answer, Class<T> type) throws LaunchException {
         try {
             return json.readValue(answer, type);
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             throw new LaunchException("'" + answer + "' is not valid JSON for " + type.getSimpleName()
                     + ". Use the benchmark programs from this release of Postage");
         }

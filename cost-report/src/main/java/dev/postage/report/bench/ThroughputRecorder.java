@@ -56,7 +56,7 @@ final class ThroughputRecorder {
             List<LoopResult> loops = loops(entry);
             if (!loops.isEmpty()) {
                 Bottleneck limit =
-                        Bottleneck.of(loops.get(0).samples(), conditions.roundTripNs(), conditions.prefetch());
+                        Bottleneck.of(loops.getFirst().samples(), conditions.roundTripNs(), conditions.prefetch());
                 measured.add(new ScenarioThroughput(
                         name, entry.queue(), entry.bodyBytes(), limit, LoopComparison.of(loops), loops));
             }

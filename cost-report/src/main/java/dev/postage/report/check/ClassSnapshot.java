@@ -94,7 +94,7 @@ final class ClassSnapshot {
             CRC32C checksum = new CRC32C();
             checksum.update(Files.readAllBytes(file));
             return new Entry(location, className, stamp, Long.toString(checksum.getValue()));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the next snapshot reads it again
             return new Entry(location, className, "", "");
         }

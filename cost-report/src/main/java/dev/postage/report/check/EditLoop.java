@@ -101,7 +101,7 @@ public final class EditLoop {
 
     private void round(Set<String> changed, Cleanup own, BooleanSupplier isCurrent) throws InterruptedException {
         shown.replaceAll(
-                (name, last) -> hasRun(last.cost, changed) ? new Shown(last.cost, last.total, last.lines, true) : last);
+                (_, last) -> hasRun(last.cost, changed) ? new Shown(last.cost, last.total, last.lines, true) : last);
         if (started) {
             console.out().println();
             console.out().println("Changed: " + names(changed));

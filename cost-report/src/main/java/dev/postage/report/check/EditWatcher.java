@@ -96,7 +96,7 @@ final class EditWatcher {
     private void measure(Set<String> changed, Cleanup own, ClassSnapshot begun) {
         try {
             round.measure(changed, own, () -> isCurrent(begun));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -105,7 +105,7 @@ final class EditWatcher {
         try {
             return !Thread.currentThread().isInterrupted()
                     && begun.next(locations).isSameAs(begun);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -181,7 +181,7 @@ public record Gate(
     private List<Timing> timings(Engine engine, List<ScenarioPlan> plans, Report report) {
         try (ConsoleProgress progress = session.progress()) {
             return new SecondOpinion(engine, progress).of(Result.of(report), plans);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             // the counts are complete, so they are written like those of a stopped measurement
             return List.of();
         }

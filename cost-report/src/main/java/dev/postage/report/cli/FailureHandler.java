@@ -47,7 +47,7 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
         CommandLine command = failure.getCommandLine();
         Optional<String> unknown = Typos.unknownOption(command);
         if (failure instanceof UnmatchedArgumentException unmatched && isCommand(unmatched)) {
-            console.note(Typos.unknownCommand(unmatched.getUnmatched().get(0), commands(command)));
+            console.note(Typos.unknownCommand(unmatched.getUnmatched().getFirst(), commands(command)));
         } else if (unknown.isPresent()) {
             // its value would otherwise be blamed, as an argument that nobody asked for
             String message = Typos.message(unknown.get(), options(command));
@@ -94,7 +94,7 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
 
     private static boolean isCommand(UnmatchedArgumentException failure) {
         return !failure.getCommandLine().getSubcommands().isEmpty()
-                && !failure.getUnmatched().get(0).startsWith("-");
+                && !failure.getUnmatched().getFirst().startsWith("-");
     }
 
     /** The long names of the options that are not hidden. */

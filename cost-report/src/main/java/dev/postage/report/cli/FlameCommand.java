@@ -149,7 +149,7 @@ final class FlameCommand extends LaunchingCommand {
                             List.of())
                     .draw(new SuiteFlame(console.directory().resolve(output), treeOptions.metric()));
         } else if (compared.isEmpty() && namesFile()) {
-            new SavedGraph(graph).draw(List.of(Path.of(words.get(0))));
+            new SavedGraph(graph).draw(List.of(Path.of(words.getFirst())));
         } else if (compared.isEmpty()) {
             PositionalArguments arguments = PositionalArguments.of(spec.commandLine(), words);
             Optional<Long> messages = arguments.messages();
@@ -159,7 +159,7 @@ final class FlameCommand extends LaunchingCommand {
         } else if (words.isEmpty()) {
             new SavedGraph(graph).draw(compared);
         } else {
-            throw new UsageException("'" + words.get(0) + "' cannot be combined with --diff, which measures nothing");
+            throw new UsageException("'" + words.getFirst() + "' cannot be combined with --diff, which measures nothing");
         }
         console.err().println("Wrote " + output);
         return ExitCode.WITHIN_LIMITS.code();
@@ -170,7 +170,7 @@ final class FlameCommand extends LaunchingCommand {
         List<String> names = PositionalArguments.of(spec.commandLine(), words).names();
         return words.size() == 1
                 && names.size() == 1
-                && names.get(0).contains(".")
-                && Files.isRegularFile(console.directory().resolve(names.get(0)));
+                && names.getFirst().contains(".")
+                && Files.isRegularFile(console.directory().resolve(names.getFirst()));
     }
 }

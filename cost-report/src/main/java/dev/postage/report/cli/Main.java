@@ -74,7 +74,7 @@ public final class Main {
     private static void await(CountDownLatch written) {
         try {
             written.await(MAX_WRITING_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -64,7 +64,7 @@ final class MemoryGuard implements Thread.UncaughtExceptionHandler {
                         && 100 * (heap.totalMemory() - heap.freeMemory()) > HOPELESS_PERCENT * heap.maxMemory();
             }
             System.exit(explain(console, new OutOfMemoryError()));
-        } catch (InterruptedException commandEnded) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

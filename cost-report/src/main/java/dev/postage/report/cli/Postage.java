@@ -61,7 +61,7 @@ final class Postage implements Runnable {
                 }
             }
             return commandLine(console, cleanup, arguments).execute(arguments);
-        } catch (DelegatedCommand.OutputFailed e) {
+        } catch (DelegatedCommand.OutputFailed _) {
             // the caller decides whether that is a failure
             return ExitCode.WITHIN_LIMITS.code();
         }

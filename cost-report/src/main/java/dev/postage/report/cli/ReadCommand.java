@@ -231,7 +231,7 @@ final class ReadCommand implements Callable<Integer> {
         SuiteLineSearch search = new SuiteLineSearch(
                 new WasteSearch(new ClassFiles(List.of()), new SourceFiles(console.directory(), console.environment())),
                 List.of(),
-                (type, file) ->
+                (_, _) ->
                         SourceVersion.unknown("Only 'postage report' knows what the tests were compiled from."));
         Optional<SuiteLineCosts> lines =
                 Optional.of(suite).filter(TestedLines::areIn).map(search::in);

@@ -108,7 +108,7 @@ final class ReportCommand implements Callable<Integer> {
                     "report reads one saved result. To combine several, or to write JSON, use 'postage merge'");
         }
         if (saved.isPresent() && !measuring.isEmpty()) {
-            throw new UsageException("'" + measuring.get(0) + "' is for a new measurement, but " + saved.get()
+            throw new UsageException("'" + measuring.getFirst() + "' is for a new measurement, but " + saved.get()
                     + " is a saved one. Leave out one of them");
         }
         Path page = DefaultPage.require(spec, console.directory().resolve(output));
@@ -169,9 +169,9 @@ final class ReportCommand implements Callable<Integer> {
     private Optional<Path> takeSavedResult() {
         List<String> names =
                 PositionalArguments.of(spec.commandLine(), measuring).names();
-        return names.isEmpty() || !isFileName(names.get(0))
+        return names.isEmpty() || !isFileName(names.getFirst())
                 ? Optional.empty()
-                : Optional.of(Path.of(measuring.remove(0)));
+                : Optional.of(Path.of(measuring.removeFirst()));
     }
 
     private boolean isFileName(String word) {
@@ -185,7 +185,7 @@ final class ReportCommand implements Callable<Integer> {
         PositionalArguments typed = PositionalArguments.of(spec.commandLine(), measuring);
         List<String> words = new ArrayList<>(typed.names());
         if (words.stream().noneMatch(word -> word.matches("--(no-)?lines(=.*)?"))) {
-            words.add(0, "--lines");
+            words.addFirst("--lines");
         }
         boolean tests = words.contains("--tests")
                 || (ProjectRun.isDefault(console) && words.stream().noneMatch(word -> word.startsWith("--config")));

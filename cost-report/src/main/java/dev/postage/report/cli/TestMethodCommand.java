@@ -146,7 +146,7 @@ final class TestMethodCommand implements Callable<Integer> {
                         outcome.saved()
                                 .map(file -> "Baseline saved to " + project.relativize(file) + ". Commit that file."),
                         BuildServer.variable(console.environment())
-                                .filter(variable -> missing)
+                                .filter(_ -> missing)
                                 .map(variable -> "No baseline was saved, because the variable " + variable
                                         + " marks this machine as a build server."))
                 .flatMap(Optional::stream)

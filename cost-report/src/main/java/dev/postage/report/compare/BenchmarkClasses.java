@@ -68,7 +68,7 @@ record BenchmarkClasses(Checkout checkout, SuiteCache cache, CountedSuites suite
                             modules.stream()
                                     .map(module -> module.folders().output())
                                     .toList()));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

@@ -53,7 +53,7 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
         try {
             Configuration.find(console.directory());
             return false;
-        } catch (ConfigurationException noScenarios) {
+        } catch (ConfigurationException _) {
             return true;
         }
     }
@@ -115,7 +115,7 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
         BuildLayout layout = new BuildLayout(counted.classFolders(), List.of(), List.of());
         HotMethodFinder finder = new HotMethodFinder(
                 new BuildFolders(counted.root(), counted.root(), layout).classes(/* tests= */ false));
-        finder.add(directives, path -> false);
+        finder.add(directives, _ -> false);
         for (String name : names) {
             if (!finder.add(name)) {
                 throw new UsageException(finder.whyUnknown(name));

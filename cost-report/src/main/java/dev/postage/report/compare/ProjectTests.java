@@ -91,7 +91,7 @@ public record ProjectTests(
         BuildResult result = build.runFirst(
                 TestSelection.ordinary(List.of(), Set.of(), Optional.of(agent)),
                 "running the tests",
-                () -> ProjectCopy.of(directory.toRealPath(), top, included, folder, cleanup, repeated -> {}));
+                () -> ProjectCopy.of(directory.toRealPath(), top, included, folder, cleanup, _ -> {}));
         steps.step("reading the counts");
         return read(result, root);
     }
@@ -115,7 +115,7 @@ public record ProjectTests(
                 layouts.stream().flatMap(layout -> layout.tests().stream()).toList(),
                 List.of());
         BuildFolders build =
-                new BuildFolders(root, result.modules().get(0).folders().output(), all);
+                new BuildFolders(root, result.modules().getFirst().folders().output(), all);
         return new Counted(SuiteReader.read(root, folders, build), build, breakdown(result));
     }
 

@@ -92,7 +92,7 @@ record ReadComparison(Checkout checkout, Commit base, Commit now, CommitOptions 
         if (found.isEmpty()) {
             return found;
         }
-        SourceFiles sources = new SourceFiles(checkout.modules(now).get(0).folder(), Map.of());
+        SourceFiles sources = new SourceFiles(checkout.modules(now).getFirst().folder(), Map.of());
         WasteSearch search = new WasteSearch(new ClassFiles(List.of()), sources);
         return found.stream()
                 .filter(each -> !search.isMarked(each.waste())

@@ -39,7 +39,7 @@ public final class ShardReports {
                 .flatMap(report -> ShardResult.in(report).stream())
                 .toList();
         for (ShardResult other : shards) {
-            requireSameComparison(shards.get(0), other);
+            requireSameComparison(shards.getFirst(), other);
         }
         requireAll(shards.stream().map(ShardResult::id).toList());
         Map<String, Draft> parts = new LinkedHashMap<>();
@@ -104,7 +104,7 @@ public final class ShardReports {
     }
 
     private static void requireAll(List<Shard> given) throws DocumentException {
-        int count = given.get(0).count();
+        int count = given.getFirst().count();
         List<String> missing = IntStream.rangeClosed(1, count)
                 .mapToObj(number -> new Shard(number, count))
                 .filter(shard -> !given.contains(shard))

@@ -64,7 +64,7 @@ public final class Shards {
     static ShardResult.Request request(WorkingCopy repository, Commit base, Commit now, CommitOptions options)
             throws LaunchException, InterruptedException {
         Map<String, String> lines = new LinkedHashMap<>(repository.messagesSince(base.hash()));
-        lines.replaceAll((commit, message) ->
+        lines.replaceAll((_, message) ->
                 message.lines().filter(AcceptLine::isIntended).collect(Collectors.joining("\n")));
         lines.values().removeIf(String::isEmpty);
         List<Object> choices = List.of(
@@ -148,7 +148,7 @@ public final class Shards {
             ShardResult.Gaps gaps) {
         // whether a changed method fails depends on its calls in all shards
         List<ChangedMethod> undecided = found.findings(ChangedMethod.class).stream()
-                .map(method -> method.decided(growth -> Optional.empty()))
+                .map(method -> method.decided(_ -> Optional.empty()))
                 .toList();
         Draft own = found.with(found.differences().orElseThrow().withChangedMethods(undecided))
                 .mapSuites(TestSuite::allowingNewTests);
@@ -193,10 +193,10 @@ public final class Shards {
                 shards.stream().map(shard -> shard.gaps().unmatchedLimits()).toList());
         if (joined.failed().isEmpty() && !unmatched.isEmpty()) {
             throw new LimitException(
-                    unmatched.get(0),
+                    unmatched.getFirst(),
                     "matches nothing in any shard. Use a pattern for package.Class.method or an endpoint");
         }
-        ShardResult.Request request = shards.get(0).request();
+        ShardResult.Request request = shards.getFirst().request();
         Differences all = joined.differences().orElseThrow();
         List<String> warnings =
                 Stream.concat(originOfErrors(reports), modules.notes()).toList();

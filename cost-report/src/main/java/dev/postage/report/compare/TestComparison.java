@@ -182,7 +182,7 @@ record TestComparison(
             return false;
         }
         SourceFiles sources =
-                new SourceFiles(checkout.modules(branch.now).get(0).folder(), Map.of());
+                new SourceFiles(checkout.modules(branch.now).getFirst().folder(), Map.of());
         GeneratedFiles generated = GeneratedFiles.of(candidates, suites.suites().values(), sources, changed);
         generated.note().ifPresent(findings::warn);
         Files.write(changedFiles(), generated.names(), StandardOpenOption.APPEND);

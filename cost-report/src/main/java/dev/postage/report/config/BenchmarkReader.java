@@ -20,7 +20,7 @@ record BenchmarkReader(ProgramReader programs) {
     boolean startsJmh(YamlMapping section) {
         try {
             return !ServiceEntryReader.isService(section) && BenchmarkSuite.isStartedBy(programs.program(section));
-        } catch (ConfigurationException e) {
+        } catch (ConfigurationException _) {
             return false;
         }
     }
@@ -54,7 +54,7 @@ record BenchmarkReader(ProgramReader programs) {
         List<String> names = cases.stream().map(ScenarioPlan::name).toList();
         List<String> unmatched = ScopedLimit.unmatched(limits, names);
         if (!unmatched.isEmpty()) {
-            String pattern = unmatched.get(0);
+            String pattern = unmatched.getFirst();
             String message = "'" + pattern + "' matches no benchmark. Use one of: " + String.join(", ", names);
             throw YamlMapping.section(node).errorAt(pattern, message);
         }

@@ -47,7 +47,7 @@ public record Configuration(
                 .findFirst()
                 .orElseThrow(() -> new ConfigurationException("there is no postage.yaml or fixtures/postage.yaml in "
                         + folder.toAbsolutePath().normalize() + "."
-                        + Spelling.hint(folder.resolve(DEFAULT_PATHS.get(0)))
+                        + Spelling.hint(folder.resolve(DEFAULT_PATHS.getFirst()))
                         + " Create one, or pass its path with --config"));
     }
 
@@ -86,7 +86,7 @@ public record Configuration(
                         + " bytes, and the limit is " + MAX_BYTES);
             }
             return TextFile.read(file);
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             throw new ConfigurationException(
                     file + " does not exist." + Spelling.hint(file) + " Check the path given with --config");
         } catch (CharConversionException e) {

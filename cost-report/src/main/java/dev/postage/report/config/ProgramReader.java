@@ -111,7 +111,7 @@ record ProgramReader(Path folder, Optional<YamlNode> classPath, Optional<String>
         TreeSet<String> jars = new TreeSet<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve(name), "*.jar")) {
             files.forEach(file -> jars.add(name + "/" + file.getFileName()));
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw missing(node);
         }
         if (jars.isEmpty()) {

@@ -22,7 +22,7 @@ public final class ConsoleProgress implements Listener, AutoCloseable {
     private volatile Optional<Consumer<Report>> preview = Optional.empty();
     private volatile String purpose = "";
     private volatile boolean severalScenarios;
-    private volatile Predicate<String> quoted = scenario -> true;
+    private volatile Predicate<String> quoted = _ -> true;
 
     ConsoleProgress(Console console) {
         this.console = console;

@@ -55,8 +55,8 @@ public final class KeptResults {
             OutputFile.write(entry, packed);
             folder.get().keepLatest("", MAX_RESULTS);
             folder.get().keepBytes(MAX_BYTES);
-            return Optional.of(id).filter(any -> Files.exists(entry));
-        } catch (IOException | UncheckedIOException unusable) {
+            return Optional.of(id).filter(_ -> Files.exists(entry));
+        } catch (IOException | UncheckedIOException _) {
             return Optional.empty();
         }
     }
@@ -76,7 +76,7 @@ public final class KeptResults {
                         + (id.isEmpty() ? "for this folder" : id) + ". Measure again with --verbose"));
         try (InputStream in = Files.newInputStream(entry)) {
             return ReportStreams.unpack(in);
-        } catch (DocumentException damaged) {
+        } catch (DocumentException _) {
             throw new UsageException("the result in " + entry + " is damaged. Measure again with --verbose");
         }
     }

@@ -162,7 +162,7 @@ public final class Progress implements Steps {
                 Thread.sleep(TICK.toMillis());
                 tick();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -186,7 +186,7 @@ public final class Progress implements Steps {
 
     private void draw(Display terminal) {
         erase();
-        line(terminal).filter(any -> !inLine).ifPresent(line -> {
+        line(terminal).filter(_ -> !inLine).ifPresent(line -> {
             terminal.stream().print(line);
             drawn = PlainText.width(line);
         });
@@ -221,6 +221,6 @@ public final class Progress implements Steps {
         Duration elapsed = shown.elapsed().get();
         String time = String.format(Locale.ROOT, "%d:%02d", elapsed.toMinutes(), elapsed.toSecondsPart());
         return Optional.of(PlainText.truncated(PREFIX + time + "] " + PlainText.printable(text), shown.columns()))
-                .filter(any -> !text.isEmpty());
+                .filter(_ -> !text.isEmpty());
     }
 }

@@ -140,7 +140,7 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) {
     private ChildJvm jvm(Optional<String> baselineMode) throws LaunchException {
         JavaHome home = java(settings.java(), console);
         Optional<Mode> asked = settings.mode()
-                .or(() -> baselineMode.filter(Mode.XINT.word()::equals).map(word -> Mode.XINT));
+                .or(() -> baselineMode.filter(Mode.XINT.word()::equals).map(_ -> Mode.XINT));
         Mode mode = asked.orElseGet(() -> Mode.quickest(home));
         ChildJvm jvm = Setting.jvm(home, mode, console.environment());
         if (!mode.exactOn(home)) {

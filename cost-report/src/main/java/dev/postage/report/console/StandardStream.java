@@ -33,7 +33,7 @@ enum StandardStream {
         ProcessBuilder stty = new ProcessBuilder("/bin/sh", "-c", "exec stty size <&2").redirectError(Redirect.INHERIT);
         try (InputStream answer = stty.start().getInputStream()) {
             return new String(answer.readAllBytes(), StandardCharsets.US_ASCII).strip();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }
@@ -46,7 +46,7 @@ enum StandardStream {
         try {
             Path device = Files.readSymbolicLink(Path.of("/proc/self/fd", Integer.toString(descriptor)));
             return device.startsWith("/dev/pts") || device.toString().startsWith("/dev/tty");
-        } catch (IOException | UnsupportedOperationException e) {
+        } catch (IOException | UnsupportedOperationException _) {
             System.setProperty("jdk.console", "java.base");
             return System.console() != null;
         }

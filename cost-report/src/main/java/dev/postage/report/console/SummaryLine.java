@@ -42,7 +42,7 @@ public final class SummaryLine {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
             return false;
-        } catch (IllegalStateException shuttingDown) {
+        } catch (IllegalStateException _) {
             return true;
         }
     }

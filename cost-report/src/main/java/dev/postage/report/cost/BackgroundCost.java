@@ -72,12 +72,12 @@ public final class BackgroundCost {
     }
 
     private AddedMetrics estimate() {
-        List<Long> all = byJvm((pool, work) -> counterpart(metric).of(work));
+        List<Long> all = byJvm((_, work) -> counterpart(metric).of(work));
         long median = all.get((all.size() - 1) / 2);
         if (median < counted / HOUSEKEEPING_DIVISOR) {
             return metric(0, 0, 0);
         }
-        return metric(Math.min(all.get(0), byJvm(this::beyondTimers).get(0)), median, all.get(all.size() - 1));
+        return metric(Math.min(all.getFirst(), byJvm(this::beyondTimers).getFirst()), median, all.getLast());
     }
 
     private AddedMetrics metric(long lowest, long median, long highest) {

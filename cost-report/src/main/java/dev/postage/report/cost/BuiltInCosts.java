@@ -50,7 +50,7 @@ final class BuiltInCosts {
         groups.addAll(wholeRuns.values());
         if (jvms().size() == 1) {
             // a single JVM can only be compared with itself
-            RunSet only = measurements.get(0);
+            RunSet only = measurements.getFirst();
             List<Counts> windows =
                     ownWindows(only, only.upper()).map(Tally::total).toList();
             if (windows.stream().map(Counts::exactPart).distinct().count() == 1) {
@@ -61,7 +61,7 @@ final class BuiltInCosts {
     }
 
     private static void add(Map<Long, List<Counts>> groups, long deliveries, Tally tally) {
-        groups.computeIfAbsent(deliveries, first -> new ArrayList<>()).add(tally.total());
+        groups.computeIfAbsent(deliveries, _ -> new ArrayList<>()).add(tally.total());
     }
 
     private List<Run> jvms() {
@@ -117,7 +117,7 @@ final class BuiltInCosts {
         values.replaceAll(pricing);
         Spread range = Spread.of(values);
         return range.lowest().equals(range.highest())
-                ? Spread.none(values.get(0))
+                ? Spread.none(values.getFirst())
                 : new Spread(range.lowest(), range.highest(), jvms().size());
     }
 

@@ -35,7 +35,7 @@ final class CostCalculator {
         requireSameRunSizes(measurements);
         this.measurements = List.copyOf(measurements);
         this.steady = measurements.stream().map(RunSet::steady).toList();
-        this.owners = owners.with(OwnCode.of(measurements.get(0).fingerprint()));
+        this.owners = owners.with(OwnCode.of(measurements.getFirst().fingerprint()));
         this.builtIn = new BuiltInCosts(this.measurements);
         this.time = new TimeCosts(this.measurements);
     }
@@ -105,7 +105,7 @@ final class CostCalculator {
     }
 
     private boolean isService() {
-        return ServiceRow.of(measurements.get(0).fingerprint()).isPresent();
+        return ServiceRow.of(measurements.getFirst().fingerprint()).isPresent();
     }
 
     /** The larger run minus the smaller one, in the median measurement. */

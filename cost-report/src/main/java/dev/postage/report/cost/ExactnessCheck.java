@@ -38,14 +38,14 @@ final class ExactnessCheck {
 
     Exactness exactness() {
         if (measurements.size() == 1
-                && measurements.get(0).oneJvm()
-                && measurements.get(0).controls().isEmpty()) {
-            return Segments.exactness(measurements.get(0).upper());
+                && measurements.getFirst().oneJvm()
+                && measurements.getFirst().controls().isEmpty()) {
+            return Segments.exactness(measurements.getFirst().upper());
         }
         OptionalLong deliveries = commonDeliveries();
         boolean repeated = measurements.size() > 1;
-        if (deliveries.isEmpty() && !repeated && measurements.get(0).controls().isEmpty()) {
-            return Proportionality.holds(measurements.get(0).runs())
+        if (deliveries.isEmpty() && !repeated && measurements.getFirst().controls().isEmpty()) {
+            return Proportionality.holds(measurements.getFirst().runs())
                     ? new Exactness.Identical(new Exactness.Comparison(1, Proportionality.RUNS, OptionalLong.empty()))
                     : new Exactness.Once();
         }
@@ -69,7 +69,7 @@ final class ExactnessCheck {
                         .allMatch(same -> same.size() > 1
                                 && same.stream()
                                         .allMatch(run -> run.measured()
-                                                .agreesWith(same.get(0).measured()))));
+                                                .agreesWith(same.getFirst().measured()))));
     }
 
     private Optional<Exactness> differenceInControls() {
@@ -85,15 +85,15 @@ final class ExactnessCheck {
 
     private Optional<Exactness> differenceInSteadyCosts() {
         Exactness found =
-                compare(comparison(OptionalLong.empty()), measurements.get(0).messages(), steady);
+                compare(comparison(OptionalLong.empty()), measurements.getFirst().messages(), steady);
         return found instanceof Exactness.Differing ? Optional.of(found) : Optional.empty();
     }
 
     private Optional<Exactness> differenceInSingleRuns() {
-        if (measurements.get(0).further().isEmpty()) {
+        if (measurements.getFirst().further().isEmpty()) {
             return Optional.empty();
         }
-        for (Run run : measurements.get(0).all()) {
+        for (Run run : measurements.getFirst().all()) {
             List<Run> sameSize = measurements.stream().map(set -> set.peer(run)).toList();
             if (compareRuns(measurements.size(), sameSize) instanceof Exactness.Differing differing) {
                 return Optional.of(differing);
@@ -104,7 +104,7 @@ final class ExactnessCheck {
 
     /** Compares runs of the same size, which come from so many measurements. */
     private static Exactness compareRuns(int measurements, List<Run> runs) {
-        long deliveries = runs.get(0).n();
+        long deliveries = runs.getFirst().n();
         Exactness.Comparison comparison =
                 new Exactness.Comparison(measurements, runs.size(), OptionalLong.empty(), OptionalLong.of(deliveries));
         return compare(comparison, deliveries, runs.stream().map(Run::measured).toList());
@@ -124,7 +124,7 @@ final class ExactnessCheck {
     /** Adds the sizes of the runs that a control run confirmed. */
     private Exactness.Comparison controlled(Exactness.Comparison comparison) {
         return comparison.controlling(
-                measurements.get(0).controls().stream().map(Run::n).distinct().toList());
+                measurements.getFirst().controls().stream().map(Run::n).distinct().toList());
     }
 
     private List<Tally> beginnings(long deliveries) {
@@ -140,7 +140,7 @@ final class ExactnessCheck {
 
     /** Compares tallies of the same messages, which are identical if they agree in every method. */
     static Exactness compare(Exactness.Comparison comparison, long messages, List<Tally> compared) {
-        if (compared.stream().skip(1).allMatch(compared.get(0)::agreesWith)) {
+        if (compared.stream().skip(1).allMatch(compared.getFirst()::agreesWith)) {
             return new Exactness.Identical(comparison);
         }
         List<Tally> tallies = compared.stream().map(Tally::exactPart).toList();
@@ -152,6 +152,6 @@ final class ExactnessCheck {
                 MethodSpreads.each(totals, Math::min),
                 MethodSpreads.each(totals, Math::max),
                 spreads,
-                NondeterminismSources.of(tallies.get(0), spreads));
+                NondeterminismSources.of(tallies.getFirst(), spreads));
     }
 }

@@ -38,7 +38,7 @@ public record Leaks(List<Holder> holders, Optional<String> problem) {
 
         /** The reference to the structure itself. */
         public Link link() {
-            return path.get(path.size() - 1);
+            return path.getLast();
         }
 
         /** The same holder, with these lines that add to it. */

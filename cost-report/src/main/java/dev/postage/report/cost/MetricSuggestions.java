@@ -41,7 +41,7 @@ final class MetricSuggestions {
 
     /** All metrics, with each family as one pattern. */
     private static List<String> overview() {
-        return names(type -> true).stream()
+        return names(_ -> true).stream()
                 .map(name -> name.replaceFirst("^(retained|socket|file|sql)\\..*", "$1.*"))
                 .distinct()
                 .toList();

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 record PerJvmCosts(List<Tally> tallies, boolean middle) {
 
     static PerJvmCosts of(List<RunSet> measurements) {
-        long messages = measurements.get(0).messages();
+        long messages = measurements.getFirst().messages();
         List<Run> largest =
                 measurements.stream().flatMap(runs -> runs.largest().stream()).toList();
         List<Tally> middles = largest.stream()
@@ -38,7 +38,7 @@ record PerJvmCosts(List<Tally> tallies, boolean middle) {
 
     /** The cost of the middle of each smaller run, scaled to the number of messages in the steady cost. */
     static List<Counts> ofSmallerRuns(List<RunSet> measurements) {
-        long messages = measurements.get(0).messages();
+        long messages = measurements.getFirst().messages();
         return measurements.stream()
                 .flatMap(runs -> runs.repeated(runs.lower()).stream())
                 .flatMap(run -> run.middle().stream())

@@ -24,7 +24,7 @@ public final class Proportionality {
     private Proportionality(List<Run> runs) {
         first = runs.get(runs.size() - 3);
         lower = runs.get(runs.size() - 2);
-        upper = runs.get(runs.size() - 1);
+        upper = runs.getLast();
     }
 
     /**
@@ -35,7 +35,7 @@ public final class Proportionality {
      * @param runs two or more, ascending
      */
     public static boolean holds(List<Run> runs) {
-        return runs.size() >= RUNS && runs.get(0).window().isEmpty() && new Proportionality(runs).holds();
+        return runs.size() >= RUNS && runs.getFirst().window().isEmpty() && new Proportionality(runs).holds();
     }
 
     private boolean holds() {

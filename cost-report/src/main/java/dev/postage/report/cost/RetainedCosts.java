@@ -30,7 +30,7 @@ final class RetainedCosts {
     private RetainedCosts(List<RunSet> measurements, List<String> labels) {
         this.byMeasurement = measurements.stream().map(RetainedMemory::of).toList();
         List<Counts> each = byMeasurement.stream().flatMap(List::stream).toList();
-        this.all = ServiceRow.of(measurements.get(0).fingerprint()).isPresent() ? List.of(inEveryRound(each)) : each;
+        this.all = ServiceRow.of(measurements.getFirst().fingerprint()).isPresent() ? List.of(inEveryRound(each)) : each;
         this.labels = labels;
     }
 
@@ -58,7 +58,7 @@ final class RetainedCosts {
 
     /** The cost with the median of what its JVMs retained, and their spread. Unchanged unless every measurement has it. */
     static Cost addedTo(Cost cost, List<RunSet> measurements) {
-        List<String> labels = RetainedMemory.labels(measurements.get(0)).stream()
+        List<String> labels = RetainedMemory.labels(measurements.getFirst()).stream()
                 .filter(label -> measurements.stream()
                         .allMatch(runs -> RetainedMemory.labels(runs).contains(label)))
                 .toList();

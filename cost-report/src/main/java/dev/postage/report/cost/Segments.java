@@ -57,7 +57,7 @@ public final class Segments {
      */
     public static boolean confirmEachOther(List<Run> runs) throws RunException {
         Segments smaller = new Segments(runs.get(runs.size() - 2));
-        Segments larger = new Segments(runs.get(runs.size() - 1));
+        Segments larger = new Segments(runs.getLast());
         return smaller.run.n() % 4 == 0
                 && larger.run.n() == 2 * smaller.run.n()
                 && smaller.hasSteadyMarks()

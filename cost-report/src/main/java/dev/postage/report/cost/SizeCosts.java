@@ -82,7 +82,7 @@ public record SizeCosts(List<SizeSample> samples, Optional<Scaling> scaling, Opt
             return this;
         }
         Map<Long, List<MeasuredLine>> bySize = new HashMap<>(lines.smallerSizes());
-        bySize.put(samples.get(samples.size() - 1).size(), lines.lines());
+        bySize.put(samples.getLast().size(), lines.lines());
         List<SizeSample> explained = samples.stream()
                 .map(sample -> sample.withLines(bySize.getOrDefault(sample.size(), List.of())))
                 .toList();

@@ -41,7 +41,7 @@ final class TimeCosts {
 
     static SortedMap<MethodKey, Counts> withoutWork(SortedMap<MethodKey, Counts> methods) {
         SortedMap<MethodKey, Counts> left = new TreeMap<>(methods);
-        left.replaceAll((method, counts) -> TimeEstimate.withoutWork(counts));
+        left.replaceAll((_, counts) -> TimeEstimate.withoutWork(counts));
         return left;
     }
 }

@@ -33,7 +33,7 @@ final class UncountedWork {
             });
         }
         Counts counted = runs.steady().total();
-        others.replaceAll((pool, none) -> {
+        others.replaceAll((pool, _) -> {
             Counts wholeRuns = inWholeRuns(runs, pool);
             Counts middle = inTheMiddle(runs, pool);
             Counts work = wholeRuns.instructions() > counted.instructions() / START_AND_END_DIVISOR

@@ -60,9 +60,9 @@ final class DocumentMapper {
     static void write(ReportDocument document, Writer out) throws IOException {
         boolean oneSuite = document.scenarios().isEmpty()
                 && document.suites().size() == 1
-                && document.suites().get(0).label().isEmpty();
+                && document.suites().getFirst().label().isEmpty();
         Object root =
-                oneSuite ? new SuiteFile(document.schema(), document.suites().get(0)) : document;
+                oneSuite ? new SuiteFile(document.schema(), document.suites().getFirst()) : document;
         try {
             JSON.writer()
                     .with(printer(document))
@@ -100,8 +100,8 @@ final class DocumentMapper {
                 .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
                 .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                 .changeDefaultPropertyInclusion(
-                        unused -> JsonInclude.Value.construct(Include.NON_ABSENT, Include.ALWAYS))
-                .changeDefaultNullHandling(unused -> JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL))
+                        _ -> JsonInclude.Value.construct(Include.NON_ABSENT, Include.ALWAYS))
+                .changeDefaultNullHandling(_ -> JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL))
                 .withConfigOverride(Optional.class, type -> type.setNullHandling(optional))
                 .withConfigOverride(OptionalLong.class, type -> type.setNullHandling(optional));
         for (CoercionInputShape other : NON_TEXT_SCALARS) {

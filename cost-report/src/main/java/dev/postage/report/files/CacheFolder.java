@@ -59,7 +59,7 @@ public record CacheFolder(Path path, String suffix) {
      * @throws IOException if one cannot be deleted
      */
     public void keepLatest(String prefix, int entries) throws IOException {
-        evict(prefix, entries, file -> 1);
+        evict(prefix, entries, _ -> 1);
     }
 
     /**
@@ -104,7 +104,7 @@ public record CacheFolder(Path path, String suffix) {
                 Files.deleteIfExists(file);
             }
         }
-        if (list(entry, name -> true).isEmpty()) {
+        if (list(entry, _ -> true).isEmpty()) {
             Files.deleteIfExists(entry);
         }
     }

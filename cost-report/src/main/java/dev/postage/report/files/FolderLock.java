@@ -42,7 +42,7 @@ public final class FolderLock implements AutoCloseable {
         try {
             channel.lock();
             Files.move(unlocked, folder.resolve(FILE));
-        } catch (IOException e) {
+        } catch (IOException _) {
             Files.deleteIfExists(unlocked);
         }
         return new FolderLock(folder, channel);
@@ -56,10 +56,10 @@ public final class FolderLock implements AutoCloseable {
         try (FileChannel channel = FileChannel.open(folder.resolve(FILE), StandardOpenOption.WRITE);
                 FileLock lock = channel.tryLock()) {
             return lock != null;
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             // another thread is asking the same, and will act on the answer
             return false;
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the lock file is missing, or belongs to another user
             return false;
         }
@@ -70,7 +70,7 @@ public final class FolderLock implements AutoCloseable {
     public void close() {
         try {
             channel.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the lock ends with the process at the latest
         }
         OWN.remove(folder);

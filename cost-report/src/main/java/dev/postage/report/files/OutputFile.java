@@ -121,12 +121,12 @@ public final class OutputFile {
         try {
             view.setGroup(old.group());
             view.setOwner(old.owner());
-        } catch (IOException e) {
+        } catch (IOException _) {
             // only root may give a file away
         }
         try {
             view.setPermissions(old.permissions());
-        } catch (IOException e) {
+        } catch (IOException _) {
             // a file system without permissions, such as FAT
         }
         return out;

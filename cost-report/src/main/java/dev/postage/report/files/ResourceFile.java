@@ -39,7 +39,7 @@ public record ResourceFile(String name, String text) {
                 return List.of(inXml());
             }
             return name.endsWith(".properties") ? inProperties() : inYaml();
-        } catch (IOException | YAMLException | IllegalArgumentException malformed) {
+        } catch (IOException | YAMLException | IllegalArgumentException _) {
             return List.of();
         }
     }

@@ -55,7 +55,7 @@ public final class Spelling {
                     .sorted()
                     .toList();
             return hint(stem(file, ending), names);
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             // the error about the missing file is complete without a hint
             return "";
         }

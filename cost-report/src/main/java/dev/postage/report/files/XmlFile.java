@@ -33,7 +33,7 @@ public final class XmlFile {
     public static Optional<Element> root(Path file) {
         try {
             return Optional.of(read(file));
-        } catch (IOException unreadable) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }
@@ -46,7 +46,7 @@ public final class XmlFile {
     public static Element read(Path file) throws IOException {
         try (InputStream bytes = Files.newInputStream(file)) {
             return parse(file, new InputSource(bytes));
-        } catch (IOException malformed) {
+        } catch (IOException _) {
             String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
             return parse(
                     file, new InputSource(new StringReader(ILLEGAL.matcher(text).replaceAll("?"))));

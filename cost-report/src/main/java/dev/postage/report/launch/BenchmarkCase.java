@@ -73,7 +73,7 @@ public record BenchmarkCase(ScenarioPlan plan) {
 
     /** The benchmark as {@code package.Class#method}. */
     public String method() {
-        return plan.rules().inside().get(0);
+        return plan.rules().inside().getFirst();
     }
 
     /** The number of operations in a delivery. */

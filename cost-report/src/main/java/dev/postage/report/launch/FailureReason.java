@@ -57,11 +57,11 @@ public final class FailureReason {
                 .or(() -> lines.stream()
                         .filter(line -> !Character.isWhitespace(line.charAt(0)))
                         .filter(line -> !NO_REASON.matcher(line).matches())
-                        .reduce((earlier, later) -> later));
+                        .reduce((_, later) -> later));
     }
 
     private static Optional<String> agentLine(List<String> lines) {
-        return lines.stream().filter(line -> line.startsWith(AGENT)).reduce((earlier, later) -> later);
+        return lines.stream().filter(line -> line.startsWith(AGENT)).reduce((_, later) -> later);
     }
 
     static String quoted(String line) {

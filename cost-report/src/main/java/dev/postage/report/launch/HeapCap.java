@@ -73,7 +73,7 @@ public final class HeapCap {
         List<String> options = new ArrayList<>();
         try {
             options.addAll(IndirectOptions.inVariables(program.inputs().environment(environment)));
-        } catch (LaunchException missingVariable) {
+        } catch (LaunchException _) {
             // building the program's command reports it
             return List.of();
         }
@@ -92,7 +92,7 @@ public final class HeapCap {
         Optional<Double> memory = bytes("-XX:MaxRAM=", options);
         Optional<Double> percent = number("-XX:MaxRAMPercentage=", options)
                 .or(() -> number("-XX:MaxRAMFraction=", options).map(fraction -> 100 / fraction))
-                .or(() -> memory.map(given -> DEFAULT_PERCENT));
+                .or(() -> memory.map(_ -> DEFAULT_PERCENT));
         return bytes("-Xmx|-XX:MaxHeapSize=", options)
                 .map(size -> share(size, 100))
                 .or(() -> percent.map(given -> share(memory.orElseGet(HeapCap::memoryBytes), given)));
@@ -123,6 +123,6 @@ public final class HeapCap {
         return options.stream()
                 .map(Pattern.compile(option)::matcher)
                 .filter(Matcher::matches)
-                .reduce((first, later) -> later);
+                .reduce((_, later) -> later);
     }
 }

@@ -29,7 +29,7 @@ public record HugePages(boolean offered) {
         try {
             String modes = Files.readString(setting);
             return new HugePages(modes.contains("[madvise]") || modes.contains("[always]"));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return new HugePages(false);
         }
     }

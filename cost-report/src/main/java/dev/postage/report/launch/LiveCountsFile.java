@@ -68,7 +68,7 @@ public record LiveCountsFile(Path path) {
         try {
             Files.createFile(request);
             return true;
-        } catch (FileAlreadyExistsException e) {
+        } catch (FileAlreadyExistsException _) {
             return false;
         } catch (FileSystemException e) {
             throw new IOException(
@@ -107,7 +107,7 @@ public record LiveCountsFile(Path path) {
         try {
             BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
             return Optional.of(file.fileKey() + " " + file.lastModifiedTime() + " " + file.size());
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return Optional.empty();
         }
     }

@@ -27,7 +27,7 @@ final class MainClassHint {
         ClassFiles classes = new ClassFiles(classPath.locations());
         List<String> near = classes.find(main).isPresent() ? List.of() : SimilarNames.to(main, classes.names());
         if (!near.isEmpty()) {
-            return Optional.of(". Use the fully qualified class name: '" + near.get(0) + "'");
+            return Optional.of(". Use the fully qualified class name: '" + near.getFirst() + "'");
         }
         return classPath
                 .firstMissing()

@@ -66,9 +66,9 @@ public final class Messaging {
     private void deleteQuietly(String queue) {
         try {
             delete(queue);
-        } catch (ProcessException failed) {
+        } catch (ProcessException _) {
             // the run's own failure is the one to report
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

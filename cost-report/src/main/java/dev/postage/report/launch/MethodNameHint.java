@@ -119,7 +119,7 @@ public final class MethodNameHint {
         for (int depth = 0; depth < MAX_PARENTS && known.isPresent(); depth++) {
             List<MethodKey> found = known.get().called(name);
             if (!found.isEmpty()) {
-                return Optional.of(write(Stream.of(found.get(0).className() + "#" + name)));
+                return Optional.of(write(Stream.of(found.getFirst().className() + "#" + name)));
             }
             known = declarations(known.get().parent());
         }

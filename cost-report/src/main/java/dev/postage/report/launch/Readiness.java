@@ -71,7 +71,7 @@ sealed interface Readiness {
                 return Stream.of(InetAddress.getAllByName(host)).anyMatch(this::accepts)
                         ? Optional.empty()
                         : Optional.of("nothing listens on port " + number);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return Optional.of("the host " + host + " is unknown");
             }
         }
@@ -80,7 +80,7 @@ sealed interface Readiness {
             try (Socket socket = new Socket(Proxy.NO_PROXY)) {
                 socket.connect(new InetSocketAddress(address, number), PROBE_MS);
                 return true;
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return false;
             }
         }
@@ -109,7 +109,7 @@ sealed interface Readiness {
                 return new Url(
                         uri,
                         Port.of(uri.getHost(), uri.getPort() < 0 ? uri.toURL().getDefaultPort() : uri.getPort()));
-            } catch (URISyntaxException | IOException e) {
+            } catch (URISyntaxException | IOException _) {
                 throw new LaunchException(INVALID);
             }
         }

@@ -34,7 +34,7 @@ record ScriptProcesses(String script, List<ProcessHandle> all) {
                 .toList();
         for (List<LinuxProcess> candidates : List.of(jvms, addressed, listening)) {
             if (candidates.size() == 1) {
-                return candidates.get(0);
+                return candidates.getFirst();
             }
         }
         throw new LaunchException(script + " has " + jvms.size() + " JVMs running, and Postage cannot tell which is the"
@@ -55,7 +55,7 @@ record ScriptProcesses(String script, List<ProcessHandle> all) {
     private static Set<Integer> portsOf(LinuxProcess process) {
         try {
             return process.ports();
-        } catch (IOException ended) {
+        } catch (IOException _) {
             return Set.of();
         }
     }

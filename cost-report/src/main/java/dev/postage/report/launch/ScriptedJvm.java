@@ -110,7 +110,7 @@ record ScriptedJvm(
     private boolean isSame(Path other) {
         try {
             return other.toRealPath().equals(directory);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

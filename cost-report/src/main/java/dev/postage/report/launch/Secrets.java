@@ -191,7 +191,7 @@ public final class Secrets {
         if (!words.contains(ScenarioPlan.TEST_MAIN_CLASS)) {
             return addArguments(java.arguments());
         }
-        addTestProperties(new File(words.get(words.size() - 1)));
+        addTestProperties(new File(words.getLast()));
         return this;
     }
 
@@ -204,7 +204,7 @@ public final class Secrets {
         Properties properties = new Properties();
         try (InputStream in = Files.newInputStream(file.toPath())) {
             properties.load(in);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // a shared JVM starts without a test, and its output is not quoted
             return;
         }
@@ -218,7 +218,7 @@ public final class Secrets {
             new String(in.readNBytes(MAX_INPUT_BYTES), StandardCharsets.UTF_8)
                     .lines()
                     .forEach(line -> add("", line));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the program cannot read it either
             return;
         }

@@ -120,6 +120,6 @@ public record Sizes(List<Long> values, OptionalLong predicted) {
 
     /** The size at which limits apply. There must be one. */
     public long largest() {
-        return values.get(values.size() - 1);
+        return values.getLast();
     }
 }

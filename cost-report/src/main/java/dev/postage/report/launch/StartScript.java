@@ -33,10 +33,10 @@ public record StartScript(ChildJvm jvm, ScenarioLauncher launcher, PrintStream c
 
     /** The script as it was written, if the program's first word is one rather than an option, a class, a jar or a source file. */
     public static Optional<String> of(Program program) {
-        if (program.words().isEmpty() || program.words().get(0).matches("(?s)[-@].*|.*\\.(java|jar|class)")) {
+        if (program.words().isEmpty() || program.words().getFirst().matches("(?s)[-@].*|.*\\.(java|jar|class)")) {
             return Optional.empty();
         }
-        String word = program.words().get(0);
+        String word = program.words().getFirst();
         boolean isScript = word.matches("(?s)\\.{0,2}/.*")
                 || (file(program, word).isFile()
                         && !file(program, word + ".class").exists());

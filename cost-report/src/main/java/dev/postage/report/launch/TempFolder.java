@@ -85,7 +85,7 @@ public final class TempFolder {
                     removeAll(folder);
                 }
             }
-        } catch (IOException | DirectoryIteratorException e) {
+        } catch (IOException | DirectoryIteratorException _) {
             // another command is deleting the same folder, or the next one will
         }
     }
@@ -134,13 +134,13 @@ public final class TempFolder {
             file.setExecutable(true);
             try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
                 children.forEach(TempFolder::removeAll);
-            } catch (IOException | DirectoryIteratorException gone) {
+            } catch (IOException | DirectoryIteratorException _) {
                 // another command may be deleting it too
             }
         }
         try {
             Files.deleteIfExists(path);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // Windows keeps read-only files, such as Git's objects
             if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS) && file.setWritable(true)) {
                 file.delete();

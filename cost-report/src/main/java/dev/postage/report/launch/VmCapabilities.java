@@ -43,7 +43,7 @@ record VmCapabilities(Optional<FastMode> fast, String reason, Optional<String> n
         if (!version.started() || version.lines().isEmpty()) {
             return Optional.empty();
         }
-        String last = version.lines().get(version.lines().size() - 1);
+        String last = version.lines().getLast();
         return Optional.of(last.replaceAll(" \\(build .*", ""))
                 .filter(name -> HOTSPOT.stream().noneMatch(name::contains));
     }
@@ -70,7 +70,7 @@ record VmCapabilities(Optional<FastMode> fast, String reason, Optional<String> n
             return new PlainRunner(jvm, new ScenarioLauncher(Optional.empty(), LIMIT, cleanup)).attempt(options);
         } catch (LaunchException e) {
             return new PlainRunner.Attempt(false, List.of(e.getMessage()));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return new PlainRunner.Attempt(false, List.of("interrupted"));
         }

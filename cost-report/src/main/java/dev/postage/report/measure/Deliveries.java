@@ -16,7 +16,7 @@ public record Deliveries(List<Long> counts, boolean oneJvm) {
     }
 
     long largest() {
-        return counts.get(counts.size() - 1);
+        return counts.getLast();
     }
 
     long secondLargest() {

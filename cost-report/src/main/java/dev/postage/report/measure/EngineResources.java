@@ -100,7 +100,7 @@ final class EngineResources {
     private static void prepare(SharedRunState state, ScenarioPlan plan) {
         try {
             state.prepare(plan);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

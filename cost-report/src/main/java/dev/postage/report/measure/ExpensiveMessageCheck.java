@@ -60,7 +60,7 @@ final class ExpensiveMessageCheck implements RunCheck {
         if (made.isEmpty()) {
             return startsWithShortRun && mayBeExpensive(trial) ? byShortRuns(trial) : usual;
         }
-        Run last = made.get(made.size() - 1);
+        Run last = made.getLast();
         runs.put(last.n(), Optional.of(last));
         if (last.n() == 1) {
             // the first message also loads classes, so it overstates the others
@@ -107,7 +107,7 @@ final class ExpensiveMessageCheck implements RunCheck {
         if (!runs.containsKey(messages)) {
             try {
                 runs.put(messages, Optional.of(trial.run(messages)));
-            } catch (LaunchException e) {
+            } catch (LaunchException _) {
                 // the measurement's own runs report any other fault
                 runs.put(messages, Optional.empty());
             }

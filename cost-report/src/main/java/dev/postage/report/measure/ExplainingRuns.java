@@ -27,7 +27,7 @@ record ExplainingRuns(EngineResources resources, Listener listener) {
         List<PlannedScenario> scenarios = request.scenarios();
         int threads = request.parallelism().independent() ? request.workers() : 1;
         try {
-            return new WorkerPool<>(Collections.nCopies(threads, this)).each(scenarios, (runs, planned) -> {
+            return new WorkerPool<>(Collections.nCopies(threads, this)).each(scenarios, (_, planned) -> {
                 ScenarioResult result = results.get(scenarios.indexOf(planned));
                 return result instanceof Judged judged
                         ? withLines(judged, planned.plan(), request, cost -> judge.apply(cost, planned.limits()))

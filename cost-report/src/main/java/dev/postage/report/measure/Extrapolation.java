@@ -37,7 +37,7 @@ record Extrapolation(Counts steady, long deliveries) {
     List<Long> shorterLengths() {
         List<Long> lengths = new ArrayList<>(RunBudget.shorterLengths(effort(), deliveries));
         if (deliveries > 1 && RunBudget.length(effort(), RunBudget.FEW) == RunBudget.FEWEST) {
-            lengths.add(0, 1L);
+            lengths.addFirst(1L);
         }
         return lengths;
     }

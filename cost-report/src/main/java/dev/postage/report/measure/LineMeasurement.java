@@ -117,7 +117,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
             CallTree tree = runs.withOneDate(
                     () -> runs.runByLine(cold, classes, 0).activity().paths().whole(false));
             CallTree counted =
-                    MethodEntries.removedFrom(tree).map((method, counts) -> TimeEstimate.withoutWork(counts));
+                    MethodEntries.removedFrom(tree).map((_, counts) -> TimeEstimate.withoutWork(counts));
             return cost.lines()
                     .withCold(counted)
                     .withCalls(cost.lines().calls().steady(), CallSites.of(counted, classes));
@@ -167,8 +167,8 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
         for (long few : whole.shorterLengths()) {
             CallTree scaled;
             try {
-                scaled = difference(few, 2 * few, classes).map((method, counts) -> whole.scaled(counts, few));
-            } catch (LaunchException e) {
+                scaled = difference(few, 2 * few, classes).map((_, counts) -> whole.scaled(counts, few));
+            } catch (LaunchException _) {
                 // the program may only have input for the usual numbers
                 continue;
             }
@@ -224,6 +224,6 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
     static CallTree priced(Run run, CallTree tree) {
         return run.scope().work().isKnown()
                 ? run.scope().work().priced(tree)
-                : tree.map((method, counts) -> TimeEstimate.withoutWork(counts));
+                : tree.map((_, counts) -> TimeEstimate.withoutWork(counts));
     }
 }

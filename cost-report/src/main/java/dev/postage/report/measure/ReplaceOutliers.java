@@ -23,8 +23,8 @@ record ReplaceOutliers(RunStrategy measurements, Deliveries deliveries) implemen
         }
         List<RunSet> sets = new ArrayList<>(done.measurements());
         int used = done.runsUsed();
-        for (int index = 0; index < sets.get(0).all().size(); index++) {
-            Run first = sets.get(0).all().get(index);
+        for (int index = 0; index < sets.getFirst().all().size(); index++) {
+            Run first = sets.getFirst().all().get(index);
             if (!differing(sets, index, first).isEmpty()) {
                 if (used == made.size()) {
                     return deliveries.run(first.n(), index);
@@ -48,8 +48,8 @@ record ReplaceOutliers(RunStrategy measurements, Deliveries deliveries) implemen
     private static void replaceOutlier(List<RunSet> sets, int index, Run retry) throws RunException {
         List<Integer> outliers = differing(sets, index, retry);
         if (outliers.size() == 1) {
-            RunSet set = sets.get(outliers.get(0));
-            sets.set(outliers.get(0), set.replacing(set.all().get(index), retry));
+            RunSet set = sets.get(outliers.getFirst());
+            sets.set(outliers.getFirst(), set.replacing(set.all().get(index), retry));
         }
     }
 

@@ -42,7 +42,7 @@ record RetryUntilDecided(
             return step;
         }
         List<Run> retries = made.subList(first.runsUsed(), made.size());
-        RunSet all = first.measurements().get(0);
+        RunSet all = first.measurements().getFirst();
         for (Run retry : retries) {
             all = all.with(retry);
         }

@@ -96,7 +96,7 @@ public final class RunBudget {
     static List<Long> shorterLengths(long effort, long full) {
         List<Long> lengths = new ArrayList<>();
         for (long length = full; length > length(effort, full); length = below(length)) {
-            lengths.add(0, below(length));
+            lengths.addFirst(below(length));
         }
         return lengths;
     }

@@ -7,7 +7,7 @@ import java.util.List;
 /** Looks at a measurement before its first run and after each one, and may end it early. */
 @FunctionalInterface
 interface RunCheck {
-    RunCheck NONE = (made, trial) -> {};
+    RunCheck NONE = (_, _) -> {};
 
     /**
      * Checks the runs so far.

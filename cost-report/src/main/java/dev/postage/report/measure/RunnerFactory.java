@@ -64,7 +64,7 @@ record RunnerFactory(EngineResources resources, Setting setting, Cleanup.Held<Cl
     private ScenarioRunner runner(ChildJvm jvm, List<ScenarioPlan> plans) throws LaunchException, InterruptedException {
         SharedRunState state = resources.shared(jvm);
         ScenarioLauncher launcher = plans.stream().anyMatch(ScenarioPlan::needsBroker)
-                ? resources.launcherWithBroker(state, plans.get(0))
+                ? resources.launcherWithBroker(state, plans.getFirst())
                 : resources.launcherWithoutBroker();
         return new ScenarioRunner(state, launcher, setting.output(), newFolder());
     }

@@ -75,7 +75,7 @@ record ScenarioMeasurement(
             List<RunSet> measurements = execute(strategies.withoutRetries(), made);
             Optional<ScenarioResult> spinning = failureIfSpinning(measurements);
             return spinning.isPresent() ? spinning : ifExact(strategies, withStoredState(measurements, made));
-        } catch (LaunchException | RunException e) {
+        } catch (LaunchException | RunException _) {
             return Optional.empty();
         }
     }
@@ -83,7 +83,7 @@ record ScenarioMeasurement(
     private Optional<ScenarioResult> ifExact(Strategies strategies, List<RunSet> measurements)
             throws LaunchException, RunException, InterruptedException {
         boolean oneJvm = strategies.series().oneJvm();
-        if (!oneJvm && strategies.checksItself() && !OutlierFilter.agreed(measurements.get(0))) {
+        if (!oneJvm && strategies.checksItself() && !OutlierFilter.agreed(measurements.getFirst())) {
             return Optional.empty();
         }
         Judged judged = judgedWithRetainedMemory(measurements, further(measurements));
@@ -149,13 +149,13 @@ record ScenarioMeasurement(
     private UnaryOperator<Cost> further(List<RunSet> atLargest) throws LaunchException, InterruptedException {
         ScenarioPlan plan = planned.plan();
         SizeCosts sizes = plan.sizes().areSeveral()
-                ? new SizeMeasurement(runs.runner().another(), plan, atLargest.get(0), runs.listener()).costs()
+                ? new SizeMeasurement(runs.runner().another(), plan, atLargest.getFirst(), runs.listener()).costs()
                 : SizeCosts.NONE;
         if (!PeakMeasurement.isAskedFor(plan)) {
             return cost -> cost.withSizes(sizes);
         }
         NotifyingRunner peakRunner = new NotifyingRunner(runs.runner().anotherWithoutOutput(), plan, runs.listener());
-        return new PeakMeasurement(peakRunner, atLargest.get(0)).with(sizes);
+        return new PeakMeasurement(peakRunner, atLargest.getFirst()).with(sizes);
     }
 
     private Judged judgedWithRetainedMemory(List<RunSet> counted, UnaryOperator<Cost> further)

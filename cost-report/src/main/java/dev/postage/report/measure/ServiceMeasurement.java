@@ -111,9 +111,9 @@ record ServiceMeasurement(
 
     private Counted count(Sizes sizes, RowRules rules) throws LaunchException, InterruptedException {
         List<Long> deliveries = request.series().deliveries();
-        long cold = deliveries.get(0);
+        long cold = deliveries.getFirst();
         long warm = deliveries.get(deliveries.size() - 2);
-        long messages = deliveries.get(deliveries.size() - 1) - warm;
+        long messages = deliveries.getLast() - warm;
         List<Step> steps = new ArrayList<>(cold < warm ? List.of(new Step(cold, SnapshotRequest.ALL)) : List.of());
         steps.add(new Step(cold < warm ? warm - cold : warm, SnapshotRequest.MEMORY));
         steps.addAll(Collections.nCopies(ROUNDS, new Step(messages, SnapshotRequest.MEMORY)));
@@ -125,7 +125,7 @@ record ServiceMeasurement(
         for (LoadRound round : rounds) {
             service.requireDelivery(ServiceRounds.checked(round));
         }
-        return new Counted(new ServiceRuns(snapshots.get(0), rounds), SizeRounds.of(sizes, snapshots));
+        return new Counted(new ServiceRuns(snapshots.getFirst(), rounds), SizeRounds.of(sizes, snapshots));
     }
 
     /** The rounds that end with the snapshots from one index up to, but not including, another. */

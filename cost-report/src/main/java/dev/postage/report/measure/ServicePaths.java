@@ -49,7 +49,7 @@ record ServicePaths(ServiceRounds service) {
         if (rows.stream().noneMatch(wanted)) {
             return rows;
         }
-        Cost any = rows.get(0).cost();
+        Cost any = rows.getFirst().cost();
         Program program = service.plan().program();
         Sizes sizes = rows.stream().anyMatch(LineRun::needsExplaining)
                 ? service.plan().sizes()
@@ -171,7 +171,7 @@ record ServicePaths(ServiceRounds service) {
             ServiceRunner runner = service.runners().serviceRunner(true);
             CallTree tree = MethodEntries.removedFrom(runner.startup(plan, n, lineClasses));
             listener.runEnds(plan.name(), n);
-            return row.lines().withCold(tree.map((method, counts) -> TimeEstimate.withoutWork(counts)));
+            return row.lines().withCold(tree.map((_, counts) -> TimeEstimate.withoutWork(counts)));
         } catch (LaunchException e) {
             listener.warning("The source lines of the startup could not be measured: " + e.getMessage());
             return row.lines();

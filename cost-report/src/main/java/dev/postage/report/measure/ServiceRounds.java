@@ -41,7 +41,7 @@ record ServiceRounds(RunnerFactory runners, ScenarioPlan plan, Listener listener
     private List<ServiceSnapshot> run(
             ServiceRunner runner, List<Step> steps, List<String> lineClasses, boolean withBackground)
             throws LaunchException, InterruptedException {
-        long n = steps.get(steps.size() - 1).n();
+        long n = steps.getLast().n();
         Set<String> warnings = new TreeSet<>();
         listener.runBegins(plan.name(), n);
         List<ServiceSnapshot> snapshots = runner.run(plan, steps, lineClasses, withBackground, warnings::add);

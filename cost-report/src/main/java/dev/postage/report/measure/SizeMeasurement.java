@@ -103,7 +103,7 @@ record SizeMeasurement(ScenarioRunner runner, ScenarioPlan plan, RunSet largest,
         List<Coverage.Uncounted> failed = UncountedReach.inSteadyCost(smaller.runs());
         if (!failed.isEmpty() && UncountedReach.inSteadyCost(largest).isEmpty()) {
             throw new LaunchException(
-                    "the messages of size " + size + " ran " + failed.get(0).className()
+                    "the messages of size " + size + " ran " + failed.getFirst().className()
                             + ", which could not be counted. Exclude that class, or leave out this size");
         }
         return smaller;

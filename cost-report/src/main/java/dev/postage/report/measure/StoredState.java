@@ -48,7 +48,7 @@ final class StoredState {
     StoredState(List<Run> made) {
         long size = made.stream().mapToLong(Run::n).max().orElseThrow();
         made.stream().filter(run -> run.n() == size).forEach(repeats::add);
-        first = repeats.remove(0);
+        first = repeats.removeFirst();
         smaller = made.stream().takeWhile(run -> run.n() < size).toList();
     }
 
@@ -77,7 +77,7 @@ final class StoredState {
             List<Run> fresh = new ArrayList<>();
             for (MetricId metric : TRANSFERS) {
                 if (staysChanged(metric, fresh, withFreshSeeds)
-                        && addsToEachMessage(metric, fresh.get(0), again, withFreshSeeds)) {
+                        && addsToEachMessage(metric, fresh.getFirst(), again, withFreshSeeds)) {
                     return Optional.of(metric);
                 }
             }
@@ -90,8 +90,8 @@ final class StoredState {
         if (smaller.size() < 2) {
             return false;
         }
-        Run before = smaller.get(smaller.size() - 1);
-        long start = smaller.get(0).n();
+        Run before = smaller.getLast();
+        long start = smaller.getFirst().n();
         double scale = (double) (first.n() - start) / (before.n() - start);
         return isNotable(metric, ofMessages(first, metric) - Math.round(scale * ofMessages(before, metric)));
     }
@@ -121,7 +121,7 @@ final class StoredState {
     /** Fresh seeds also change the start of a run, because the JDK reads files to get them. */
     private boolean addsToEachMessage(MetricId metric, Run fresh, RunCheck.Trial again, RunCheck.Trial withFreshSeeds)
             throws LaunchException, InterruptedException {
-        Run cold = smaller.isEmpty() ? again.run(1) : smaller.get(0);
+        Run cold = smaller.isEmpty() ? again.run(1) : smaller.getFirst();
         long atStart = total(withFreshSeeds.run(cold.n()), metric) - total(cold, metric);
         long added = total(fresh, metric) - total(first, metric) - atStart;
         return added > 0 && isNotable(metric, added);
@@ -134,7 +134,7 @@ final class StoredState {
 
     /** What a run has counted beyond its start. */
     private long ofMessages(Run run, MetricId metric) {
-        return total(run, metric) - (smaller.isEmpty() ? 0 : total(smaller.get(0), metric));
+        return total(run, metric) - (smaller.isEmpty() ? 0 : total(smaller.getFirst(), metric));
     }
 
     private static long total(Run run, MetricId metric) {

@@ -23,7 +23,7 @@ record TreeRecorder(String scenario, TreeShape shape, Listener listener) {
         CallTree folded = shape.foldRecursion() ? tree.withoutRecursion() : tree;
         CallTree shown = timed
                 ? run.scope().work().priced(folded)
-                : folded.map((method, counts) -> TimeEstimate.withoutWork(counts));
+                : folded.map((_, counts) -> TimeEstimate.withoutWork(counts));
         List<String> metrics = new ArrayList<>(run.scope().extraMetrics());
         if (timed) {
             metrics.add(TimeEstimate.LABEL);

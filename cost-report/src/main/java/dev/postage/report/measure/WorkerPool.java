@@ -63,7 +63,7 @@ final class WorkerPool<T> {
     private static void end(ExecutorService threads) {
         try {
             threads.awaitTermination(MAX_END_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

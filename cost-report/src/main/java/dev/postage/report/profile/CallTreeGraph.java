@@ -32,14 +32,14 @@ public record CallTreeGraph(Console console, FlameOutput output, MetricId metric
         for (int i = 0; i < trees.size(); i++) {
             requireMetric(trees.get(i), names.get(i).toString());
         }
-        StoredTree first = trees.get(0);
-        StoredTree last = trees.get(trees.size() - 1);
+        StoredTree first = trees.getFirst();
+        StoredTree last = trees.getLast();
         requireComparable(first, last.recorded());
         last.requireNoPartOf(first.recorded());
         tellDoubts(trees.stream());
         Optional<FlameOutput.Named> earlier = Optional.of(
-                        new FlameOutput.Named(names.get(0).toString(), first.recorded()))
-                .filter(any -> trees.size() > 1);
+                        new FlameOutput.Named(names.getFirst().toString(), first.recorded()))
+                .filter(_ -> trees.size() > 1);
         RecordedTree now = last.recorded();
         requireSomething(now, earlier);
         String packages = now.packages().isEmpty() ? first.recorded().packages() : now.packages();

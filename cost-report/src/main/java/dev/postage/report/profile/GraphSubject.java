@@ -52,7 +52,7 @@ public record GraphSubject(
     public static GraphSubject ofScenario(Configuration configuration, String name, Optional<String> broker) {
         ScenarioSelection selection = ScenarioSelection.all(configuration).named(name);
         return new GraphSubject(
-                selection.scenarios().get(0).plan(),
+                selection.scenarios().getFirst().plan(),
                 MessageCount.exactly(
                         Requests.deliveries(configuration.defaults().messages())),
                 configuration.defaults().timeLimit(),

@@ -44,7 +44,7 @@ record ProfileNotes(ProfileReport report) {
         int jvms = profile.windows().size();
         return "Sampled for " + Numbers.decimal(BigDecimal.valueOf(profile.lastedNs(), 9)) + " s and about "
                 + Numbers.whole(profile.messages()) + " messages in " + (jvms == 1 ? "one JVM" : jvms + " JVMs")
-                + ", after " + Numbers.whole(profile.windows().get(0).warmUp()) + " messages of warm-up in each.";
+                + ", after " + Numbers.whole(profile.windows().getFirst().warmUp()) + " messages of warm-up in each.";
     }
 
     private String owners() {
@@ -88,7 +88,7 @@ record ProfileNotes(ProfileReport report) {
                 .toList();
         return each.size() == 1
                 ? ""
-                : " (" + Numbers.perMessage(each.get(0)) + " to " + Numbers.perMessage(each.get(each.size() - 1))
+                : " (" + Numbers.perMessage(each.getFirst()) + " to " + Numbers.perMessage(each.getLast())
                         + " in " + each.size() + " JVMs)";
     }
 }

@@ -65,11 +65,11 @@ public record SavedGraph(CallTreeGraph graph) {
                         Caption.ofTotals(names.get(last).toString()), graph.metric(), 1, stacks.get(last)));
         if (last > 0) {
             flame = flame.comparedWith(
-                    new EarlierTree(names.get(0).toString(), names.get(last).toString(), stacks.get(0)));
+                    new EarlierTree(names.getFirst().toString(), names.get(last).toString(), stacks.getFirst()));
         }
         graph.output().write(flame).ifPresent(graph.console()::note);
         new LargestGrowth(graph.metric(), Owners.standard().with(own.code()))
-                .inTotals(stacks.get(0), stacks.get(last))
+                .inTotals(stacks.getFirst(), stacks.get(last))
                 .ifPresent(graph.console()::say);
     }
 }

@@ -70,7 +70,7 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
                         || output.isEmpty()
                         || layout.classFolders().stream().noneMatch(Files::isDirectory)
                 ? Optional.empty()
-                : Optional.of(new BuildFolders(module.get(0), output.get(0), layout));
+                : Optional.of(new BuildFolders(module.getFirst(), output.getFirst(), layout));
     }
 
     /** The builds that may have written a counts file, starting with the nearest. */
@@ -215,7 +215,7 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
         try (InputStream in = Files.newInputStream(file)) {
             return new String(
                     in.readNBytes(file.toString().endsWith(TestData.FEATURE) ? Integer.MAX_VALUE : MAX_INDEX), UTF_8);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }
@@ -230,7 +230,7 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
                         .replace("\r", "")
                         .getBytes(ISO_8859_1));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             return 0;
         }
         return checksum.getValue();

@@ -78,7 +78,7 @@ final class CodeReader {
     }
 
     private void addResource(OwnResource resource) {
-        Set<String> digests = resources.computeIfAbsent(resource.name(), name -> new TreeSet<>());
+        Set<String> digests = resources.computeIfAbsent(resource.name(), _ -> new TreeSet<>());
         if (resource.digest() != OwnResource.UNREAD) {
             digests.add(HexFormat.of().toHexDigits((short) resource.digest()));
         }

@@ -134,7 +134,7 @@ final class CountsFiles {
             return ServiceRowReader.isSnapshot(counts)
                     && !ServiceRowReader.runsTests(counts)
                     && counts.service().orElseThrow().untilMs() >= startedMs;
-        } catch (IOException | NumberFormatException e) {
+        } catch (IOException | NumberFormatException _) {
             return false;
         }
     }

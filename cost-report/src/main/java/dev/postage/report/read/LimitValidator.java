@@ -44,10 +44,10 @@ final class LimitValidator {
     private static String noMatch(SuiteCost suite) {
         List<String> requests = suite.tests().stream()
                 .filter(test -> test.method().className().isEmpty())
-                .map(test -> test.names().get(0))
+                .map(test -> test.names().getFirst())
                 .limit(MAX_EXAMPLES)
                 .toList();
-        String name = suite.tests().get(0).names().get(0);
+        String name = suite.tests().getFirst().names().getFirst();
         return requests.isEmpty()
                 ? "matches no test or listener. For example, the pattern '*" + name.substring(name.lastIndexOf('.'))
                         + "' matches " + name

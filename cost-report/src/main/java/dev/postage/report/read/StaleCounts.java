@@ -90,7 +90,7 @@ final class StaleCounts {
     }
 
     private static void addVersion(Map<String, Set<Long>> versions, String name, long checksum) {
-        versions.computeIfAbsent(name, any -> new HashSet<>()).add(checksum);
+        versions.computeIfAbsent(name, _ -> new HashSet<>()).add(checksum);
     }
 
     List<Path> files() {

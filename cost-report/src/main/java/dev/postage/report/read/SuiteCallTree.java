@@ -72,8 +72,8 @@ final class SuiteCallTree {
 
     /** The frame of a method has its source name, unless it is a lambda that is the body of several tests. */
     private static MethodKey frame(List<PointCounts> tests) {
-        MethodName method = tests.get(0).method();
-        String name = tests.get(0).sourceName();
+        MethodName method = tests.getFirst().method();
+        String name = tests.getFirst().sourceName();
         return tests.stream().allMatch(test -> test.sourceName().equals(name))
                 ? MethodKey.normalised(method.className(), name, method.descriptor())
                 : CountsDecoder.key(method);

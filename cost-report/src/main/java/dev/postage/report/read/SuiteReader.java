@@ -152,7 +152,7 @@ public final class SuiteReader {
         if (!old.isEmpty() && old.size() < found.size()) {
             old.forEach(found::remove);
             warnings.add("Left out " + old.size() + " of the counts files, such as "
-                    + old.get(0).getFileName() + ", because the code has changed since they were written.");
+                    + old.getFirst().getFileName() + ", because the code has changed since they were written.");
         }
     }
 
@@ -171,9 +171,9 @@ public final class SuiteReader {
     }
 
     private void requireSameConditions(Path file, RawCounts counts) throws IOException {
-        List<Fingerprint.Difference> differences = conditions.get(0).differencesTo(SuiteFingerprint.of(counts));
+        List<Fingerprint.Difference> differences = conditions.getFirst().differencesTo(SuiteFingerprint.of(counts));
         if (!differences.isEmpty()) {
-            Fingerprint.Difference first = differences.get(0);
+            Fingerprint.Difference first = differences.getFirst();
             throw incompatible(
                     file, first.name(), first.now().orElse(""), first.before().orElse(""));
         }
@@ -183,7 +183,7 @@ public final class SuiteReader {
     }
 
     private IOException incompatible(Path file, String condition, String value, String firstValue) {
-        return new IOException(file + " was counted with " + condition + " '" + value + "' and " + files.get(0)
+        return new IOException(file + " was counted with " + condition + " '" + value + "' and " + files.getFirst()
                 + " with '" + firstValue
                 + "', so their numbers cannot be added. Delete the outdated file, or read them one by one");
     }
@@ -215,7 +215,7 @@ public final class SuiteReader {
             requireSameConditions(file, counts);
         }
         files.add(file);
-        conditions.add(oneBuild || conditions.isEmpty() ? SuiteFingerprint.of(counts) : conditions.get(0));
+        conditions.add(oneBuild || conditions.isEmpty() ? SuiteFingerprint.of(counts) : conditions.getFirst());
     }
 
     /** Returns the rows of the file's tests, with their scaffolding. */
@@ -312,7 +312,7 @@ public final class SuiteReader {
                     + " is missing because its JVM is still running or was killed. Run the tests again");
         }
         if (tests.isEmpty() && !snapshots.isEmpty()) {
-            throw new NoTestsException("the service had handled no request when it last wrote " + snapshots.get(0)
+            throw new NoTestsException("the service had handled no request when it last wrote " + snapshots.getFirst()
                     + ". Send one and wait a few seconds, or run 'postage snapshot' for the current counts");
         }
         if (tests.isEmpty()) {
@@ -336,7 +336,7 @@ public final class SuiteReader {
         }
         for (String label : metrics) {
             if (MetricId.parse(label).isEmpty()) {
-                throw new IOException(files.get(0) + " has the metric " + label
+                throw new IOException(files.getFirst() + " has the metric " + label
                         + ", which this release does not know. Read it with the release whose agent wrote it");
             }
         }

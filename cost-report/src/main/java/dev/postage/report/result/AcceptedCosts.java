@@ -66,7 +66,7 @@ public final class AcceptedCosts {
                                 jar.named(),
                                 Boolean::logicalOr)));
         List<String> direct = named.keySet().stream().filter(named::get).toList();
-        return name -> direct.size() == 1 && named.containsKey(JarFamily.of(name)) ? direct.get(0) : JarFamily.of(name);
+        return name -> direct.size() == 1 && named.containsKey(JarFamily.of(name)) ? direct.getFirst() : JarFamily.of(name);
     }
 
     /** The lines that name no cause of a broken limit on growth. */
@@ -92,7 +92,7 @@ public final class AcceptedCosts {
         if (!ofFindings.contains(excess)) {
             return Optional.empty();
         }
-        return Optional.of(acceptor.acceptances(List.of(excess)).get(0));
+        return Optional.of(acceptor.acceptances(List.of(excess)).getFirst());
     }
 
     private Measured accepted(Measured measured) {
@@ -175,7 +175,7 @@ public final class AcceptedCosts {
     private static Map<TestSuite.TestName, List<String>> causes(TestSuite suite) {
         Map<TestSuite.TestName, List<String>> causes = new HashMap<>();
         BiConsumer<TestSuite.TestName, ChangedCode> add = (test, code) ->
-                causes.computeIfAbsent(test, any -> new ArrayList<>()).add(nameOf(code));
+                causes.computeIfAbsent(test, _ -> new ArrayList<>()).add(nameOf(code));
         suite.causes().forEach(cause -> cause.tests().forEach(test -> add.accept(test, cause.code())));
         for (TestSuite.Test test : suite.tests()) {
             TestSuite.TestName name =

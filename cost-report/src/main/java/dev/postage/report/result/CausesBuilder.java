@@ -45,7 +45,7 @@ final class CausesBuilder {
                 differing.map(each -> RaceDetector.named(each.methods(), each.suspects())),
                 differing.map(Exactness.Differing::suspects),
                 judged.cost().metrics().stream().flatMap(this::top).distinct().toList(),
-                before.map(recorded -> judged.changed(TOP_CHANGES)),
+                before.map(_ -> judged.changed(TOP_CHANGES)),
                 types(),
                 judged.cost().diagnosis().uncountedCalls());
     }

@@ -30,7 +30,7 @@ public record ChangedCode(
         return new ChangedCode(
                 change.kind(),
                 wholeFile ? change.key().descriptor() : change.key().className(),
-                Optional.of(change.key().name()).filter(name -> method),
+                Optional.of(change.key().name()).filter(_ -> method),
                 Optional.of(change.key().descriptor()).filter(descriptor -> method && !descriptor.isEmpty()),
                 Optional.of(change.sourceFile()).filter(file -> !file.isEmpty()),
                 Optional.of(change.line()).filter(line -> line > 0));

@@ -209,7 +209,7 @@ public record ChangedMethod(
                 metric,
                 new LimitCheck(
                         // rows have no default limit, and a ceiling treats all these metrics alike
-                        Limit.defaultsFor(List.of(Metric.INSTRUCTIONS)).get(0),
+                        Limit.defaultsFor(List.of(Metric.INSTRUCTIONS)).getFirst(),
                         now,
                         Optional.of(new Amount(before.in(metric), before.calls())),
                         Optional.empty(),
@@ -224,7 +224,7 @@ public record ChangedMethod(
             if (!fails() || !cost.in().equals(MethodWorkload.BACKGROUND)) {
                 continue;
             }
-            if (cost.equals(costs.get(0))) {
+            if (cost.equals(costs.getFirst())) {
                 all.add(growth(cost, doubled().orElseThrow()));
             } else if (cost.percent() >= 100) {
                 all.add(growth(cost, Metric.INSTRUCTIONS));

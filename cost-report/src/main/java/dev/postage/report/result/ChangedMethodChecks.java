@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record ChangedMethodChecks(Contents report) {
     /** The changed methods of all suites, each with its lambdas as one. */
     public List<ChangedCode> all() {
-        return withoutRepeats(methods(method -> true));
+        return withoutRepeats(methods(_ -> true));
     }
 
     /** The changed methods that no {@link MethodEvidence} checks. */

@@ -160,7 +160,7 @@ public record Checked(
         Set<MethodKey> measured = scope.measuredCode(judged);
         // finding the reasons reads every row
         boolean allChecked = scope.methods().changed().stream().allMatch(change -> checked.contains(change.key()));
-        Function<MethodKey, MethodGap> reasons = allChecked ? key -> MethodGap.NO_TEST : MethodGap.in(judged);
+        Function<MethodKey, MethodGap> reasons = allChecked ? _ -> MethodGap.NO_TEST : MethodGap.in(judged);
 
         List<Method> methods = new ArrayList<>();
         for (CodeChange change : scope.methods().changed()) {

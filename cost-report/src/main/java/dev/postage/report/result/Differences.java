@@ -23,7 +23,7 @@ public record Differences(
         List<Finding> findings,
         List<String> benchmarksOverBudget,
         Optional<ShardResult> shard) {
-    private static final Finding.Visitor<Integer> RANK = new Finding.Visitor<>(hot -> 0, query -> 1, method -> 2);
+    private static final Finding.Visitor<Integer> RANK = new Finding.Visitor<>(_ -> 0, _ -> 1, _ -> 2);
 
     public static final Differences NONE = of(List.of(), List.of());
 

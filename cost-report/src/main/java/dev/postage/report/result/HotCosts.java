@@ -26,7 +26,7 @@ public final class HotCosts {
         for (SuiteCost suite : suites) {
             suite.tests()
                     .forEach(row -> row.costsOf(method::equals)
-                            .forEach((key, cost) -> rows.merge(TestCost.nameOf(row.method()), cost, MethodCost::plus)));
+                            .forEach((_, cost) -> rows.merge(TestCost.nameOf(row.method()), cost, MethodCost::plus)));
             suite.beyondRows().background().stream()
                     .filter(cost -> MethodCost.keyOf(cost).equals(method))
                     .forEach(cost -> rows.merge(MethodWorkload.BACKGROUND, MethodCost.of(cost), MethodCost::plus));

@@ -131,7 +131,7 @@ public record HotMethod(
 
         /** Growth says most, and then the largest saving. */
         private BigDecimal telling() {
-            MetricId metric = exceeded.isEmpty() ? Metric.INSTRUCTIONS : exceeded.get(0);
+            MetricId metric = exceeded.isEmpty() ? Metric.INSTRUCTIONS : exceeded.getFirst();
             BigDecimal factor = Severity.factor(after.perCall(metric), before.map(old -> old.perCall(metric)));
             return factor.compareTo(BigDecimal.ONE) > 0 ? factor : BigDecimal.ONE.subtract(factor);
         }

@@ -29,7 +29,7 @@ public record JarChanges(List<Jar> before, List<Jar> after) {
         JarChanges changes = new JarChanges(
                 jars(baseline.get().fingerprint()), jars(judged.cost().runs().fingerprint()));
         LibrarySuspects suspects = new LibrarySuspects(judged, baseline.get());
-        return changes.list(artifact -> true).stream()
+        return changes.list(_ -> true).stream()
                 .filter(change ->
                         suspects.contains(change.artifact(), change.after().isEmpty()))
                 .sorted(Comparator.comparing(JarChange::artifact, suspects.order()))
@@ -67,8 +67,8 @@ public record JarChanges(List<Jar> before, List<Jar> after) {
         return libraries()
                 .filter(this::moved)
                 .map(library -> library.artifact() + " has moved from the group "
-                        + groups(before, library).get(0) + " to "
-                        + groups(after, library).get(0) + ".")
+                        + groups(before, library).getFirst() + " to "
+                        + groups(after, library).getFirst() + ".")
                 .distinct()
                 .toList();
     }

@@ -110,7 +110,7 @@ public record Measured(
         boolean incomparable = judgement.verdict() == Word.NOT_COMPARABLE || judgement.verdict() == Word.NOT_EXACT;
         return judgement
                 .baseline()
-                .filter(baseline -> !incomparable)
+                .filter(_ -> !incomparable)
                 .flatMap(Judgement.Earlier::steady)
                 .filter(before -> Stream.of(Metric.values())
                         .allMatch(metric -> before.of(metric).messages()
@@ -119,7 +119,7 @@ public record Measured(
 
     /** The run with the most messages; with {@code --prove}, the additional run. */
     public Costs.RunTotals largest() {
-        return costs.runs().get(costs.runs().size() - 1);
+        return costs.runs().getLast();
     }
 
     /** The two runs whose difference is the steady cost, the larger one last. */

@@ -31,7 +31,7 @@ public record NotCompared(
         List<String> handedOver = judged.tests().stream()
                 .filter(row -> row.cost().lacksHandedOver()
                         || (row.entryLacksHandedOver() && !row.compared().equals(row.cost())))
-                .map(row -> row.cost().names().get(0))
+                .map(row -> row.cost().names().getFirst())
                 .toList();
         return Stream.of(changes, gaps.vanished(), gaps.failing(), handedOver).allMatch(List::isEmpty)
                 ? Optional.empty()

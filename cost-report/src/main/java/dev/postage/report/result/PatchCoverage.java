@@ -208,7 +208,7 @@ public record PatchCoverage(List<Row> rows, Set<MethodKey> noticed) {
         }
 
         private List<ChangedCode> family(ChangedCode code) {
-            return families.computeIfAbsent(code.family(), name -> new ArrayList<>());
+            return families.computeIfAbsent(code.family(), _ -> new ArrayList<>());
         }
     }
 }

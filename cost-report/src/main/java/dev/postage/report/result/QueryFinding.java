@@ -50,7 +50,7 @@ public record QueryFinding(
                         waste.line().className(), Optional.of(waste.line().method())),
                 List.of(cause),
                 new LimitCheck(
-                        Limit.defaultsFor(List.of(statements)).get(0),
+                        Limit.defaultsFor(List.of(statements)).getFirst(),
                         new Amount(1, 1),
                         Optional.of(new Amount(1, 1)),
                         Optional.empty(),

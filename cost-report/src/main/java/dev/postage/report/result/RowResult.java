@@ -83,7 +83,7 @@ public enum RowResult {
                 .filter(check -> check.isWaivedBy(Waiver.ACCEPTED))
                 .forEach(check -> rows.put(check.test(), ACCEPTED));
         if (suite.outcome() == ExitCode.NOT_COMPARABLE && !suite.checked().required()) {
-            rows.replaceAll((test, result) -> NOT_COMPARABLE);
+            rows.replaceAll((_, _) -> NOT_COMPARABLE);
         }
         suite.checked()
                 .compared()

@@ -142,7 +142,7 @@ final class ScenarioBuilder {
                 comparison.jvms(),
                 comparison.deliveries(),
                 Optional.of(Sameness.of(sameStarts))
-                        .filter(same -> cost.stability().repeats().size() > 1),
+                        .filter(_ -> cost.stability().repeats().size() > 1),
                 comparison.run(),
                 comparison.controlled(),
                 proving(linearity),

@@ -98,7 +98,7 @@ public record SizeDetails(
 
     /** The size at which the scenario's other numbers were measured. */
     public long largest() {
-        return sizes.get(sizes.size() - 1);
+        return sizes.getLast();
     }
 
     /** The size of the prediction, if there is one. */

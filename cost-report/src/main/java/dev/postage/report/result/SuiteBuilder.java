@@ -75,7 +75,7 @@ final class SuiteBuilder {
                 cause.tests().stream()
                         .map(JudgedTest::cost)
                         .map(test -> new TestSuite.TestName(
-                                test.names().get(0), test.method().descriptor()))
+                                test.names().getFirst(), test.method().descriptor()))
                         .toList(),
                 cause.alternatives().stream().map(ChangedCode::of).toList(),
                 cause.isIndirect() ? Optional.of(true) : Optional.empty());
@@ -92,7 +92,7 @@ final class SuiteBuilder {
                 test.checks().stream().allMatch(check -> check.limit().needsBaseline()) ? cost : cost.withScaffolding();
         long repeats = compared ? Long.MAX_VALUE : repeatedStatements(cost);
         return new TestSuite.Test(
-                cost.names().get(0),
+                cost.names().getFirst(),
                 cost.method(),
                 cost.runs().thrown(),
                 cost.first(),
@@ -111,9 +111,9 @@ final class SuiteBuilder {
                 Optional.of(cost.row())
                         .filter(RowDetails::isRequest)
                         .map(row -> new TestSuite.Request(row.kind(), row.failed(), row.nested())),
-                Optional.of(true).filter(any -> cost.row().continued()),
+                Optional.of(true).filter(_ -> cost.row().continued()),
                 Optional.of(true)
-                        .filter(any ->
+                        .filter(_ ->
                                 cost.row().kind() == RowKind.TEST && cost.row().handsOver()),
                 cost.isSetUp() ? Optional.of(true) : Optional.empty(),
                 test.diagnosis().contributors().stream().map(ChangedCode::of).toList(),
@@ -152,7 +152,7 @@ final class SuiteBuilder {
     private static TestSuite.Check check(JudgedTest judged, LimitCheck check) {
         TestCost test = judged.cost();
         return new TestSuite.Check(
-                test.names().get(0),
+                test.names().getFirst(),
                 test.method().descriptor(),
                 check.limit().measure(),
                 check.outcome(),

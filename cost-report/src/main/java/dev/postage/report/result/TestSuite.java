@@ -159,7 +159,7 @@ public record TestSuite(
                     alternatives.stream()
                             .filter(Set.copyOf(other.alternatives)::contains)
                             .toList(),
-                    indirect.flatMap(first -> other.indirect));
+                    indirect.flatMap(_ -> other.indirect));
         }
     }
 

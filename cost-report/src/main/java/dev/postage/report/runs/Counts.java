@@ -99,7 +99,7 @@ public record Counts(long instructions, long blocks, long bytes, SortedMap<Strin
 
     /** Applies a function to each metric. The function must map zero to zero. */
     public Counts map(LongUnaryOperator function) {
-        return combine(ZERO, (value, zero) -> function.applyAsLong(value));
+        return combine(ZERO, (value, _) -> function.applyAsLong(value));
     }
 
     /** Applies a function to each metric of these counts and the others. The function must map two zeros to zero. */

@@ -48,7 +48,7 @@ final class IndexedNames<K extends Comparable<K>, V> {
         }
         TreeMap<K, V> values = new TreeMap<>(zeros);
         Iterator<List<Integer>> ofNames = indexes.values().iterator();
-        values.replaceAll((name, none) -> sum(ofNames.next(), byIndex));
+        values.replaceAll((_, _) -> sum(ofNames.next(), byIndex));
         values.values().removeIf(zero::equals);
         return values;
     }
@@ -56,12 +56,12 @@ final class IndexedNames<K extends Comparable<K>, V> {
     private void name(int index) {
         K name = naming.apply(index);
         named[index] = true;
-        indexes.computeIfAbsent(name, first -> new ArrayList<>(1)).add(index);
+        indexes.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(index);
         zeros.put(name, zero);
     }
 
     private V sum(List<Integer> ofName, IntFunction<V> byIndex) {
-        V sum = byIndex.apply(ofName.get(0));
+        V sum = byIndex.apply(ofName.getFirst());
         for (int i = 1; i < ofName.size(); i++) {
             sum = plus.apply(sum, byIndex.apply(ofName.get(i)));
         }

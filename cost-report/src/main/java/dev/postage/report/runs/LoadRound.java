@@ -47,7 +47,7 @@ public record LoadRound(ServiceSnapshot before, ServiceSnapshot after) {
     /** The call paths of {@link #n} requests to one of the {@link #rows}. */
     public CallTree tree(String row) {
         LongUnaryOperator scale = scale(row);
-        return difference(row).map((method, counts) -> counts.map(scale));
+        return difference(row).map((_, counts) -> counts.map(scale));
     }
 
     /** The call paths of all requests, each below a frame with the name of its row. */

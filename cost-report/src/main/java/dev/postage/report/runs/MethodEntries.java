@@ -8,7 +8,7 @@ public final class MethodEntries {
 
     /** The tree as it would be if they had not been counted. */
     public static CallTree removedFrom(CallTree tree) {
-        return tree.map((method, counts) -> removedFrom(counts)).withoutZeros();
+        return tree.map((_, counts) -> removedFrom(counts)).withoutZeros();
     }
 
     static Counts removedFrom(Counts counts) {

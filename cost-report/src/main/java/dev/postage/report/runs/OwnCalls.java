@@ -31,7 +31,7 @@ public record OwnCalls(Map<String, Map<MethodKey, Long>> byThread) {
                 for (MetricCount count : method.extra()) {
                     if (count.metric() == metric) {
                         MethodKey key = CountsDecoder.key(counts.methods().get(method.method()));
-                        byThread.computeIfAbsent(thread.name(), name -> new HashMap<>())
+                        byThread.computeIfAbsent(thread.name(), _ -> new HashMap<>())
                                 .merge(key, count.value(), Long::sum);
                     }
                 }

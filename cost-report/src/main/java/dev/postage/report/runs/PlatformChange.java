@@ -37,7 +37,7 @@ public record PlatformChange(Fingerprint before, Fingerprint now) {
     /** Empty if both come from the same platform, as far as they say. */
     public static Optional<PlatformChange> between(Fingerprint before, Fingerprint now) {
         return Optional.of(new PlatformChange(before, now))
-                .filter(change -> before.obstaclesTo(now).stream().anyMatch(each -> ENTRIES.contains(each.name())));
+                .filter(_ -> before.obstaclesTo(now).stream().anyMatch(each -> ENTRIES.contains(each.name())));
     }
 
     /** The differences that prevent a comparison: none if another platform explains them all. */

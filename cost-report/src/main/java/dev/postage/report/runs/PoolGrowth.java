@@ -61,7 +61,7 @@ public final class PoolGrowth {
     }
 
     private static int threads(RawCounts counts) {
-        return counts.snapshots().get(counts.snapshots().size() - 1).threads().size();
+        return counts.snapshots().getLast().threads().size();
     }
 
     private static boolean retains(LiveTypes before, LiveTypes after, long messages) {

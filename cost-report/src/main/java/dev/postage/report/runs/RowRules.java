@@ -42,12 +42,12 @@ public record RowRules(Set<String> saved) {
                 .map(row -> row.getKey())
                 // a handler's row that appears later would bring its earlier requests along
                 .filter(row ->
-                        !HandlerRow.is(row) || rounds.get(0).before().handled().containsKey(row))
+                        !HandlerRow.is(row) || rounds.getFirst().before().handled().containsKey(row))
                 .collect(Collectors.toSet());
     }
 
     private boolean keepsGuess(String row, List<LoadRound> rounds) {
-        return rounds.get(rounds.size() - 1).after().handled().containsKey(row)
+        return rounds.getLast().after().handled().containsKey(row)
                 && (saved.isEmpty() ? isInStep(row, rounds) : isSaved(row));
     }
 
@@ -56,8 +56,8 @@ public record RowRules(Set<String> saved) {
     }
 
     private static boolean isInStep(String row, List<LoadRound> rounds) {
-        long calls = rounds.get(0).requests(row);
-        long n = rounds.get(0).n();
+        long calls = rounds.getFirst().requests(row);
+        long n = rounds.getFirst().n();
         return mayBeInStep(calls, n)
                 && (calls % n == 0 || n % calls == 0)
                 && rounds.stream().allMatch(round -> round.requests(row) == calls);

@@ -122,7 +122,7 @@ final class RunReader {
         try {
             return Optional.of(new LoopIterations(
                     end.mark().delivery() - begin.mark().delivery() + 1, snapshots.window(begin, end)));
-        } catch (RunException e) {
+        } catch (RunException _) {
             // other threads went on while the counters were copied, which does not affect the counts of the whole run
             return Optional.empty();
         }
@@ -179,12 +179,12 @@ final class RunReader {
 
     private Snapshot exit() throws RunException {
         List<Snapshot> all = counts.snapshots();
-        if (all.isEmpty() || all.get(all.size() - 1).mark().kind() != Mark.Kind.EXIT) {
+        if (all.isEmpty() || all.getLast().mark().kind() != Mark.Kind.EXIT) {
             throw new RunException(
                     Reason.INCONSISTENT,
                     "the counts file is incomplete: it has no snapshot of the JVM's exit. Run the scenario again");
         }
-        return all.get(all.size() - 1);
+        return all.getLast();
     }
 
     private RunException wrongDeliveries() {

@@ -198,7 +198,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
      */
     public static void requireAlike(List<RunSet> repeats) throws RunException {
         for (RunSet repeat : repeats) {
-            RunSetValidator.checkConditions(repeats.get(0).upper(), repeat.upper());
+            RunSetValidator.checkConditions(repeats.getFirst().upper(), repeat.upper());
         }
     }
 
@@ -214,7 +214,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
 
     /** The run with the fewest deliveries. */
     public Run cold() {
-        return runs.get(0);
+        return runs.getFirst();
     }
 
     /** The second largest run, which is subtracted to get the steady cost. */
@@ -224,7 +224,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
 
     /** The largest run. */
     public Run upper() {
-        return runs.get(runs.size() - 1);
+        return runs.getLast();
     }
 
     /** How many deliveries the difference covers, at least 1: N for runs of 1, N and 2N. */

@@ -23,7 +23,7 @@ final class RunSetValidator {
         }
         long low = runs.get(runs.size() - 3).n();
         long middle = runs.get(runs.size() - 2).n();
-        long high = runs.get(runs.size() - 1).n();
+        long high = runs.getLast().n();
         if (high - middle != middle - low) {
             throw unmatched("runs of " + low + ", " + middle + " and " + high
                     + " deliveries are not evenly spaced: the last should have " + (middle + middle - low));

@@ -41,8 +41,8 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
     public Set<MethodKey> calledOncePerMessage() {
         List<Map<MethodKey, Long>> calls =
                 rounds.stream().map(LoadRound::backgroundCalls).toList();
-        long n = rounds.get(0).n();
-        return calls.get(0).keySet().stream()
+        long n = rounds.getFirst().n();
+        return calls.getFirst().keySet().stream()
                 .filter(method -> calls.stream().allMatch(round -> round.getOrDefault(method, 0L) == n))
                 .collect(Collectors.toSet());
     }
@@ -53,12 +53,12 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
         List<Tally> background = rounds.stream()
                 .map(round -> round.after().outside(rows()).minus(round.before().outside(rows())))
                 .toList();
-        Map<MethodKey, Long> calls = rounds.get(0).backgroundCalls();
-        long n = rounds.get(0).n();
+        Map<MethodKey, Long> calls = rounds.getFirst().backgroundCalls();
+        long n = rounds.getFirst().n();
         if (cold.calls().equals(OwnCalls.NONE)) {
             return false;
         }
-        for (MethodKey method : background.get(0).methods().keySet()) {
+        for (MethodKey method : background.getFirst().methods().keySet()) {
             boolean stillRunning =
                     calls.getOrDefault(method, 0L) == 0 && !method.name().startsWith("<");
             if (stillRunning && own.declares(method) && !OwnCode.isForeign(method)) {
@@ -87,7 +87,7 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
     }
 
     private RunSet measurement(ServiceRow row, LoadRound round, Map<String, String> entries) {
-        ServiceSnapshot warm = rounds.get(0).before();
+        ServiceSnapshot warm = rounds.getFirst().before();
         Tally warmUp = tally(row, warm);
         Tally counted = tally(row, round.after()).minus(tally(row, round.before()));
         Tally steady = row.isEndpoint() ? counted.scaled(round.scale(row.name())) : counted;

@@ -47,7 +47,7 @@ public record ServiceSnapshot(
         SortedMap<String, HandledRequests> handled = HandledRequests.in(counts);
         SnapshotSums sums = new SnapshotSums(
                 counts, ThreadFilter.standard(), process.scope().work());
-        Snapshot all = counts.snapshots().get(counts.snapshots().size() - 1);
+        Snapshot all = counts.snapshots().getLast();
         Map<String, RowWork> work = new TreeMap<>();
         for (String row : handled.keySet()) {
             // a thread filter would take the asterisk in a route for a wildcard

@@ -49,7 +49,7 @@ public record Tally(Counts total, SortedMap<MethodKey, Counts> methods, SortedMa
     Tally scaled(LongUnaryOperator scale) {
         TreeMap<String, Allocation> scaled = new TreeMap<>(types);
         scaled.replaceAll(
-                (type, size) -> new Allocation(scale.applyAsLong(size.blocks()), scale.applyAsLong(size.bytes())));
+                (_, size) -> new Allocation(scale.applyAsLong(size.blocks()), scale.applyAsLong(size.bytes())));
         return new Tally(total, methods, scaled).map(counts -> counts.map(scale));
     }
 
@@ -66,7 +66,7 @@ public record Tally(Counts total, SortedMap<MethodKey, Counts> methods, SortedMa
     /** Applies a function to the total and to each method, and leaves out the methods that become zero. */
     public Tally map(UnaryOperator<Counts> function) {
         TreeMap<MethodKey, Counts> mapped = new TreeMap<>(methods);
-        mapped.replaceAll((method, counts) -> function.apply(counts));
+        mapped.replaceAll((_, counts) -> function.apply(counts));
         mapped.values().removeIf(Counts.ZERO::equals);
         return new Tally(function.apply(total), mapped, types);
     }

@@ -66,7 +66,7 @@ public record ThreadFilter(List<Glob> globs, Optional<Set<String>> deliverers) {
         return new ThreadFilter(
                 globs,
                 deliverers.map(
-                        none -> threadNames.stream().map(ThreadFilter::pool).collect(Collectors.toSet())));
+                        _ -> threadNames.stream().map(ThreadFilter::pool).collect(Collectors.toSet())));
     }
 
     /** Whether a thread of this name is counted. */

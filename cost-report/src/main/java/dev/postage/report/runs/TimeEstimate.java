@@ -30,7 +30,7 @@ public final class TimeEstimate {
     private static final Map<Work, String> WORK_KEYS = keys(WORK);
     private static final Map<Work, String> TIME_KEYS = keys(LABEL);
 
-    private static final String PRICES_ID = digest(work -> true);
+    private static final String PRICES_ID = digest(_ -> true);
 
     private TimeEstimate() {}
 

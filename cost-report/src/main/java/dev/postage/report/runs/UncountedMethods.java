@@ -31,7 +31,7 @@ public record UncountedMethods(Map<String, Map<MethodKey, Long>> byPool) {
                 continue;
             }
             Map<MethodKey, Long> methods =
-                    byPool.computeIfAbsent(ThreadFilter.pool(thread.name()), pool -> new HashMap<>());
+                    byPool.computeIfAbsent(ThreadFilter.pool(thread.name()), _ -> new HashMap<>());
             for (MethodCounts method : thread.methods()) {
                 MethodKey key = CountsDecoder.key(SnapshotSums.at(counts.methods(), method.method(), "method"));
                 methods.merge(key, method.instructions(), Long::sum);

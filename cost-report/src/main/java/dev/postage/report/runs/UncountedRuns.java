@@ -40,7 +40,7 @@ public record UncountedRuns(Map<String, String> byRow, String inBackground, long
 
     /** The coverage of the last round without the failures that do not affect a row. */
     static Coverage coverage(ServiceRow row, List<LoadRound> rounds) {
-        Coverage all = rounds.get(rounds.size() - 1).after().process().scope().coverage();
+        Coverage all = rounds.getLast().after().process().scope().coverage();
         Set<String> ran = ranBy(row, rounds);
         return new Coverage(
                 all.classes(),
@@ -54,7 +54,7 @@ public record UncountedRuns(Map<String, String> byRow, String inBackground, long
     }
 
     private static Set<String> ranBy(ServiceRow row, List<LoadRound> rounds) {
-        UncountedRuns last = rounds.get(rounds.size() - 1).after().uncounted();
+        UncountedRuns last = rounds.getLast().after().uncounted();
         Map<String, String> byRow = new HashMap<>(last.byRow);
         List<String> endpoints =
                 rounds.stream().flatMap(round -> round.rows().stream()).toList();
@@ -77,7 +77,7 @@ public record UncountedRuns(Map<String, String> byRow, String inBackground, long
     /** A sentence about the code that {@link #coverage} leaves out of all rows; empty if there is none. */
     public static Optional<String> warning(List<LoadRound> rounds) {
         Set<String> ran = ranBy(new ServiceRow("", ServiceRow.TOTAL), rounds);
-        List<String> idle = rounds.get(rounds.size() - 1).after().process().scope().coverage().failed().stream()
+        List<String> idle = rounds.getLast().after().process().scope().coverage().failed().stream()
                 .filter(UncountedRuns::isTraced)
                 .map(UncountedRuns::name)
                 .filter(name -> !ran.contains(name))
@@ -86,7 +86,7 @@ public record UncountedRuns(Map<String, String> byRow, String inBackground, long
             return Optional.empty();
         }
         String others = idle.size() > 1 ? " and " + (idle.size() - 1) + " more" : "";
-        return Optional.of(idle.get(0) + others
+        return Optional.of(idle.getFirst() + others
                 + " could not be counted. Cold costs may be too low, but the costs per request are complete");
     }
 

@@ -63,7 +63,7 @@ record ReleaseFlame(Session session, MessageCount messages) {
     Invocation addedTo(Invocation command) {
         List<Long> at = messages.deliveries();
         long smaller = Math.max(2, at.get(at.size() - 2));
-        boolean doubles = at.get(at.size() - 1) == 2 * at.get(at.size() - 2);
+        boolean doubles = at.getLast() == 2 * at.get(at.size() - 2);
         return (doubles ? command : command.with("--at", "1," + smaller + "," + 2 * smaller))
                 .replacing("--timed")
                 .with("--flame", "upgrade-flame.html");

@@ -73,7 +73,7 @@ public final class UpgradeRun {
             Optional<Path> flame)
             throws LaunchException, IOException, InterruptedException {
         boolean range = versions.size() == 1;
-        List<String> ends = range ? RangeSearch.ends(versions.get(0)) : versions;
+        List<String> ends = range ? RangeSearch.ends(versions.getFirst()) : versions;
         List<MetricId> asked =
                 Stream.concat(bisected.stream(), limited(limits).stream()).toList();
         messages.fixFor(limits);
@@ -166,7 +166,7 @@ public final class UpgradeRun {
     }
 
     private Subject subject(ReleaseMeasurements releases, MeasuredRelease release) {
-        return new Subject(release.plan(), messages.deliveries().get(0), () -> releases.prepare(release.version()));
+        return new Subject(release.plan(), messages.deliveries().getFirst(), () -> releases.prepare(release.version()));
     }
 
     /**

@@ -141,7 +141,7 @@ record BaselineDiff(Recorded baseline, Cost cost) {
                 .map(MetricId::label)
                 .collect(Collectors.toSet());
         Map<MethodKey, Counts> shared = new TreeMap<>(methods);
-        shared.replaceAll((method, counts) -> counts.retaining(labels));
+        shared.replaceAll((_, counts) -> counts.retaining(labels));
         return shared;
     }
 }

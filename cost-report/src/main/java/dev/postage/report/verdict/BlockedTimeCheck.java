@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public record BlockedTimeCheck(List<Limit> limits, BlockedTime before, BlockedTime now, int repeats) {
     private static final Limit DEFAULT =
-            Limit.defaultsFor(LimitProfile.UPGRADE, BlockedTime.ON_PEERS).get(0);
+            Limit.defaultsFor(LimitProfile.UPGRADE, BlockedTime.ON_PEERS).getFirst();
 
     /** Waiting for a processor rarely adds this many microseconds to every message, so one repeat confirms such growth. */
     private static final long BEYOND_SCHEDULING_MICROS = 25_000;

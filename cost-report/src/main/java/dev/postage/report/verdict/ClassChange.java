@@ -80,12 +80,12 @@ record ClassChange(MetricId metric, Curve flatter, Curve steeper) {
 
     /** Without a formula, only the growth that was measured counts. */
     private boolean matters() {
-        Curve.Point last = steeper.points().get(steeper.points().size() - 1);
+        Curve.Point last = steeper.points().getLast();
         long horizon = HORIZON_FACTOR * Math.min(last.size(), Long.MAX_VALUE / HORIZON_FACTOR);
         BigDecimal total = steeper.formula().map(formula -> formula.at(horizon)).orElse(last.value());
         BigDecimal excess = steeper.formula()
                 .map(formula -> excess(formula, horizon))
-                .orElse(last.value().subtract(steeper.points().get(0).value()));
+                .orElse(last.value().subtract(steeper.points().getFirst().value()));
         return excess.compareTo(total.multiply(NEGLIGIBLE_SHARE).max(BigDecimal.valueOf(negligibleAmount()))) > 0;
     }
 

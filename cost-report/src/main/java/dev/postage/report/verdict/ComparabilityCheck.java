@@ -78,7 +78,7 @@ final class ComparabilityCheck {
         }
         return recorded.filter(before ->
                         limit.needsBaseline() && !before.figures().metrics().contains(metric))
-                .map(before -> new UnmeasuredMetric(metric.label(), true, Optional.empty()));
+                .map(_ -> new UnmeasuredMetric(metric.label(), true, Optional.empty()));
     }
 
     private static void addDifferences(Recorded before, Cost cost, List<Obstacle> obstacles) {
@@ -121,11 +121,11 @@ final class ComparabilityCheck {
         String label = limit.measure().label();
         List<Coverage.Uncounted> ran = UncountedReach.inWholeRuns(cost.runs());
         if (!ran.isEmpty()) {
-            String reason = ran.get(0).className() + " could not be counted. Remove the limit, or exclude that class.";
+            String reason = ran.getFirst().className() + " could not be counted. Remove the limit, or exclude that class.";
             return Optional.of(new UnmeasuredMetric(label, false, Optional.of(reason)));
         }
         return recorded.filter(before ->
                         limit.needsBaseline() && before.scope().coverage().failed() > 0)
-                .map(before -> new UnmeasuredMetric(label, true, Optional.empty()));
+                .map(_ -> new UnmeasuredMetric(label, true, Optional.empty()));
     }
 }

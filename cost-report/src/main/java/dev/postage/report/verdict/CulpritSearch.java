@@ -89,9 +89,9 @@ final class CulpritSearch {
                                 .limit(most),
                         shareOf(growth, List.of(metric)))
                 .forEach(line -> chosen.putIfAbsent(line, metric));
-        choose.accept(metrics.get(0), LEADING_LINES);
+        choose.accept(metrics.getFirst(), LEADING_LINES);
         metrics.forEach(metric -> choose.accept(metric, 1));
-        choose.accept(metrics.get(0), MAX_LINES);
+        choose.accept(metrics.getFirst(), MAX_LINES);
         List<LineCost> named = chosen.keySet().stream()
                 .limit(MAX_LINES)
                 .map(line -> calls.explained(
@@ -143,7 +143,7 @@ final class CulpritSearch {
     }
 
     private boolean matchesColdGrowth(LineCost line) {
-        MetricId metric = broken.get(0);
+        MetricId metric = broken.getFirst();
         return judged.comparable()
                 .map(before -> metric.of(
                         judged.cost().figures().cold().minus(before.figures().cold())))

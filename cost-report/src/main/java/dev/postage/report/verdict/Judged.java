@@ -54,7 +54,7 @@ public record Judged(
     /** What the baseline recorded, if the cost is comparable with it. */
     public Optional<Recorded> comparable() {
         boolean doubtful = verdict instanceof Verdict.NotExact || verdict instanceof Verdict.NotComparable;
-        return baseline.filter(known -> !doubtful).flatMap(Baseline::entry);
+        return baseline.filter(_ -> !doubtful).flatMap(Baseline::entry);
     }
 
     /** Whether the cost passes and has exactly the steady instructions, objects and bytes of its baseline, method by method. */

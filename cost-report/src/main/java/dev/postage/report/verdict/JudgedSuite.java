@@ -118,7 +118,7 @@ public record JudgedSuite(
 
     private Stream<MetricId> lostByPlatform(Recorded entry) {
         return comparability.platform().stream()
-                .flatMap(any -> SuiteLimits.failing(entry.figures().metrics()).stream())
+                .flatMap(_ -> SuiteLimits.failing(entry.figures().metrics()).stream())
                 .map(DefaultLimit::metric)
                 .filter(metric -> !cost.metrics().contains(metric));
     }

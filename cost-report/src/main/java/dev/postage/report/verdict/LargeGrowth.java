@@ -48,7 +48,7 @@ public record LargeGrowth(Part part, MetricId metric, Amount before, Amount now,
             boolean wholeFile = change.kind().isFile();
             return new Site(
                     wholeFile ? change.key().descriptor() : change.key().className(),
-                    Optional.of(change.key().name()).filter(name -> !wholeFile),
+                    Optional.of(change.key().name()).filter(_ -> !wholeFile),
                     Optional.of(change.sourceFile()).filter(file -> !file.isEmpty()),
                     Optional.of(change.line()).filter(line -> line > 0));
         }

@@ -34,7 +34,7 @@ public final class LibrarySuspects {
     public LibrarySuspects(Judged judged, Recorded baseline) {
         Cost cost = judged.cost();
         for (Map.Entry<String, String> each : Libraries.in(cost.runs().fingerprint(), Libraries.PACKAGES)) {
-            byPackage.computeIfAbsent(each.getKey(), any -> new ArrayList<>()).add(each.getValue());
+            byPackage.computeIfAbsent(each.getKey(), _ -> new ArrayList<>()).add(each.getValue());
         }
         cost.methods().forEach((method, counts) -> add(instructions, method, counts.instructions()));
         OwnCode own = OwnCode.of(cost.runs().fingerprint());
@@ -51,7 +51,7 @@ public final class LibrarySuspects {
         notable = Math.max(0, all / SHARE_DIVISOR);
         Culprits culprits = Culprits.of(judged);
         if (culprits.compared() && !culprits.lines().isEmpty()) {
-            ownCause = ownGrowth > notable || isEdited(culprits.lines().get(0).position(), cost, baseline);
+            ownCause = ownGrowth > notable || isEdited(culprits.lines().getFirst().position(), cost, baseline);
         } else {
             ownCause = ownGrowth > 0;
         }

@@ -42,7 +42,7 @@ public enum MethodGap {
             if (reason == null && row.runsBefore() > 0) {
                 checked.add(row.cost());
             } else {
-                rows.computeIfAbsent(reason == null ? NEW_TESTS : of(reason), gap -> new ArrayList<>())
+                rows.computeIfAbsent(reason == null ? NEW_TESTS : of(reason), _ -> new ArrayList<>())
                         .add(row.cost());
             }
         }
@@ -63,7 +63,7 @@ public enum MethodGap {
                 return suite.cost().code().executed().containsKey(method) ? OUTSIDE_TESTS : NO_TEST;
             }
             boolean alsoOthers = gaps.size() > 1 || inChecked.containsKey(method);
-            return gaps.get(0) == NEW_TESTS && alsoOthers ? CHANGED_TESTS : gaps.get(0);
+            return gaps.getFirst() == NEW_TESTS && alsoOthers ? CHANGED_TESTS : gaps.getFirst();
         };
     }
 

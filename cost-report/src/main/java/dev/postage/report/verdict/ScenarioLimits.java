@@ -34,7 +34,7 @@ record ScenarioLimits(
     VerdictChoice check() {
         Optional<Recorded> before = known.flatMap(Baseline::entry);
         List<Verdict.Obstacle> obstacles = new ArrayList<>(ComparabilityCheck.between(before, cost, chosen.applied()));
-        Optional<Recorded> saved = before.filter(any -> obstacles.stream().allMatch(Verdict.Obstacle::ofAPart));
+        Optional<Recorded> saved = before.filter(_ -> obstacles.stream().allMatch(Verdict.Obstacle::ofAPart));
         Optional<ScenarioOnPlatform> platform = saved.flatMap(recorded -> ScenarioOnPlatform.of(recorded, cost));
         Optional<Recorded> comparable =
                 platform.map(ScenarioOnPlatform::baseline).or(() -> saved);

@@ -48,7 +48,7 @@ public final class ScenarioOnPlatform {
     /** Empty unless the scenario was compared with a baseline from another platform. */
     public static Optional<ScenarioOnPlatform> of(Judged judged) {
         return judged.baseline()
-                .filter(any -> judged.build().isPresent())
+                .filter(_ -> judged.build().isPresent())
                 .flatMap(Baseline::entry)
                 .flatMap(entry -> of(entry, judged.cost()));
     }

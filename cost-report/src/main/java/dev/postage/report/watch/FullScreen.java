@@ -97,7 +97,7 @@ public final class FullScreen implements AutoCloseable {
         stty.command().addAll(List.of(arguments));
         try (InputStream answer = stty.start().getInputStream()) {
             return new String(answer.readAllBytes(), StandardCharsets.US_ASCII).strip();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }

@@ -59,7 +59,7 @@ record Instance(Path path) {
             return text.matches()
                     ? Optional.of(new Owner(Long.parseLong(text.group(1)), Long.parseLong(text.group(2))))
                     : Optional.empty();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }
@@ -98,7 +98,7 @@ record Instance(Path path) {
         }
         Optional<RawCounts> last = latest();
         last.flatMap(RawCounts::service)
-                .filter(service -> isClaimed())
+                .filter(_ -> isClaimed())
                 .ifPresent(service -> notes.accept(
                         "the JVM of " + path + " does not answer and may have been killed. Using its snapshot of "
                                 + Instant.ofEpochSecond(service.untilMs() / 1_000)));
@@ -124,7 +124,7 @@ record Instance(Path path) {
         try {
             file().snapshot(SnapshotRequest.ROWS, timeout, this::isClaimed);
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

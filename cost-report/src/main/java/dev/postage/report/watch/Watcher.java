@@ -37,7 +37,7 @@ public final class Watcher {
         found.forEach(instance -> jvms.computeIfAbsent(instance, WatchedJvm::new));
         byState.clear();
         Instances.forAll(jvms.values(), jvm -> Map.entry(jvm.refresh(), jvm))
-                .forEach(jvm -> byState.computeIfAbsent(jvm.getKey(), state -> new ArrayList<>())
+                .forEach(jvm -> byState.computeIfAbsent(jvm.getKey(), _ -> new ArrayList<>())
                         .add(jvm.getValue()));
     }
 
@@ -95,7 +95,7 @@ public final class Watcher {
         List<String> parts = new ArrayList<>();
         byState.forEach((state, those) -> parts.add(those.size() + " " + state.words));
         if (byState.containsKey(State.RUNNING) && parts.size() > 1) {
-            return "JVMs: " + parts.get(0) + "; left out: " + String.join(", ", parts.subList(1, parts.size()));
+            return "JVMs: " + parts.getFirst() + "; left out: " + String.join(", ", parts.subList(1, parts.size()));
         }
         return "JVMs: " + (parts.isEmpty() ? "none yet" : String.join(", ", parts));
     }

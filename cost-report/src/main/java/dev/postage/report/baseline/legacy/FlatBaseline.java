@@ -105,7 +105,7 @@ final class FlatBaseline {
         if (!columns.contains(column)) {
             throw line.damaged(Line.quote(column) + " is not one of " + String.join(", ", columns));
         }
-        Row row = rows.computeIfAbsent(key, absent -> new Row(line, key, columns, new HashMap<>(), new HashMap<>()));
+        Row row = rows.computeIfAbsent(key, _ -> new Row(line, key, columns, new HashMap<>(), new HashMap<>()));
         Line earlier = row.lines().putIfAbsent(column, line);
         if (earlier != null) {
             throw line.repeats(key + " " + column, earlier);

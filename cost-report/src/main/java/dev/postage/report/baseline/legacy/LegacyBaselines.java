@@ -25,7 +25,7 @@ public final class LegacyBaselines {
         if (lines.isEmpty()) {
             return lines;
         }
-        Line version = lines.get(0);
+        Line version = lines.getFirst();
         List<Line> body = lines.subList(1, lines.size());
         return switch (version.text()) {
             case "baseline-version 1", "baseline-version 2" -> fromVersion3(version, FlatBaseline.toVersion3(body));

@@ -33,14 +33,14 @@ public final class LegacyCallTrees {
     public static Upgraded upgrade(String text) {
         List<Line> lines = new ArrayList<>(Line.split(text));
         lines.removeIf(Line::isComment);
-        String version = lines.isEmpty() ? "" : lines.get(0).text();
+        String version = lines.isEmpty() ? "" : lines.getFirst().text();
         if (version.matches("call-tree-version [123]")) {
-            lines.set(0, lines.get(0).with("call-tree-version 4"));
+            lines.set(0, lines.getFirst().with("call-tree-version 4"));
         }
         if (!version.matches("call-tree-version [12]")) {
             return new Upgraded(lines, true);
         }
-        Line last = lines.get(lines.size() - 1);
+        Line last = lines.getLast();
         boolean ended = version.endsWith("2") || last.text().startsWith("end ");
         if (!ended) {
             int paths = lines.size() - HEADER_LINES;
@@ -52,7 +52,7 @@ public final class LegacyCallTrees {
             lines.add(last.with("end " + paths));
         }
 
-        lines.add(1, lines.get(0).with(LegacyBaselines.COLUMNS));
+        lines.add(1, lines.getFirst().with(LegacyBaselines.COLUMNS));
         return new Upgraded(lines, ended);
     }
 }

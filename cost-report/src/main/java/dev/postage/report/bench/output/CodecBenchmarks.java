@@ -42,7 +42,7 @@ public final class CodecBenchmarks {
             }
         } catch (LaunchException e) {
             console.note(e.getMessage());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return ExitCode.FAILED.code();

@@ -93,7 +93,7 @@ final class ThroughputTable {
     /** Says in one sentence whether the feeder or the broker limited the measured rates. */
     private static String bottleneck(ScenarioThroughput scenario) {
         Bottleneck limit = scenario.limit();
-        String loop = scenario.loops().get(0).name();
+        String loop = scenario.loops().getFirst().name();
         String waited = loop + " waited for messages " + ThroughputNumbers.share(limit.idleShare()) + " of the time";
         if (limit.feederBound()) {
             return "Feeder-bound: the queue was empty " + ThroughputNumbers.share(limit.emptyShare())

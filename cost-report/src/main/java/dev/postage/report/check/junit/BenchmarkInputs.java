@@ -27,7 +27,7 @@ public final class BenchmarkInputs {
         String className = benchmark.method().replaceFirst("#.*", "");
         String code = digests.computeIfAbsent(
                 List.of(classPath.locations(), className),
-                key -> content.digestWith(ReachableClasses.from(className, content)));
+                _ -> content.digestWith(ReachableClasses.from(className, content)));
         return Sha256.abbreviated(
                 List.of(code, classPath.java().otherOptions(), classPath.java().arguments(), program.inputs())
                         .toString());

@@ -110,7 +110,7 @@ final class ClassPathContent {
         byte[] bytes = in.readAllBytes();
         Optional<ProjectClass> type = ClassFile.of(bytes).flatMap(ProjectClass::read);
         if (type.isPresent()) {
-            classes.computeIfAbsent(type.get().name(), key -> new ArrayList<>()).add(type.get());
+            classes.computeIfAbsent(type.get().name(), _ -> new ArrayList<>()).add(type.get());
         } else {
             addResource(name, new ByteArrayInputStream(bytes));
         }

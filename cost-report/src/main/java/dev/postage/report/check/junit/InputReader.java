@@ -59,7 +59,7 @@ final class InputReader {
     private String settings(Set<String> names, Program program, List<String> options) throws IOException {
         Properties properties = new Properties();
         try (InputStream in =
-                Files.newInputStream(Path.of(program.words().get(program.words().size() - 1)))) {
+                Files.newInputStream(Path.of(program.words().getLast()))) {
             properties.load(in);
         }
         Stream<String> named = Stream.<Map.Entry<?, ?>>concat(

@@ -168,7 +168,7 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
         SortedMap<MethodKey, Counts> methods = new TreeMap<>(all);
         methods.keySet()
                 .removeIf(method -> !own.declares(method) && !own.prefixes().contains(method.className()));
-        methods.replaceAll((method, counts) -> counts.exactPart());
+        methods.replaceAll((_, counts) -> counts.exactPart());
         methods.values().removeIf(Counts.ZERO::equals);
         return methods;
     }
@@ -188,6 +188,6 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
             String[] words = part.split(" ", 3);
             ranges.put(words[2], new Range(Long.parseLong(words[0]), Long.parseLong(words[1])));
         }
-        return new SharedCounts(parts.get(0), ranges);
+        return new SharedCounts(parts.getFirst(), ranges);
     }
 }

@@ -74,7 +74,7 @@ public final class TestBaselines {
     @SuppressWarnings("try") // the lock is only held
     private Path change(String baseline, UnaryOperator<BaselineFile> change) throws IOException {
         Path file = files.file(baseline);
-        try (LockFile lock = LockFile.take(file)) {
+        try (LockFile _ = LockFile.take(file)) {
             BaselineFile changed = change.apply(files.read(baseline));
             if (changed.scenarios().isEmpty()) {
                 files.delete(baseline);

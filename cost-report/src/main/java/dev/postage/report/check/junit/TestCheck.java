@@ -99,7 +99,7 @@ public record TestCheck(BaselinePolicy policy, Meter meter, ResultCache cache) {
                         ? Optional.of(new CheckedTest(
                                 ReportDocument.read(parts[1]).result(), policy.settings(entry), Optional.empty()))
                         : Optional.empty();
-            } catch (DocumentException e) {
+            } catch (DocumentException _) {
                 return Optional.empty();
             }
         });

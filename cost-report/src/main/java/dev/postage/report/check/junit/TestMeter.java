@@ -74,9 +74,9 @@ public final class TestMeter implements TestCheck.Meter, Listener {
                 confirm
                         ? series.withConfirmation().withLines(LineRun.ALWAYS)
                         : series.withLines(LineRun.AFTER_FAILURE));
-        return engine.report(request, (cost, noLimits) -> judge.apply(cost), this)
+        return engine.report(request, (cost, _) -> judge.apply(cost), this)
                 .results()
-                .get(0);
+                .getFirst();
     }
 
     @Override
@@ -88,7 +88,7 @@ public final class TestMeter implements TestCheck.Meter, Listener {
 
         try {
             return Optional.of(inputs.of(plan.name().split("#", 2)[0], plan.program(), plan.inheritedOptions()));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the test's own JVM reports it, if it needs that file
             return Optional.empty();
         }

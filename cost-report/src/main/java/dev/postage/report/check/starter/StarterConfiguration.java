@@ -80,7 +80,7 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
         List<String> keys = new ArrayList<>(program(words));
         keys.addAll(counted());
         keys.add("cases:  # limits per operation, measured with Java "
-                + costs.get(0).runs().fingerprint().javaVersion());
+                + costs.getFirst().runs().fingerprint().javaVersion());
         costs.forEach(cost -> keys.addAll(limitsOf(cost.scenario().name(), cost)));
         return keys;
     }
@@ -89,7 +89,7 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
         List<String> lines = new ArrayList<>(List.of("name: " + YamlScalars.text(plan.name())));
         lines.addAll(program(words));
         lines.addAll(counted());
-        Cost cost = costs.get(costs.size() - 1);
+        Cost cost = costs.getLast();
         lines.add("limits:  # " + (plan.isService() ? "for the whole service" : "per message")
                 + ", measured with Java "
                 + cost.runs().fingerprint().entries().getOrDefault("java.runtime.version", "of another version"));
@@ -232,7 +232,7 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
 
     /** One value needs no list. */
     private static String values(List<String> values) {
-        return values.size() == 1 ? YamlScalars.text(values.get(0)) : YamlScalars.list(values);
+        return values.size() == 1 ? YamlScalars.text(values.getFirst()) : YamlScalars.list(values);
     }
 
     private static List<String> limits(Cost cost) {

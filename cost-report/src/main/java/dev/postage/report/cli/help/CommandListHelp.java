@@ -40,7 +40,7 @@ public final class CommandListHelp {
     public static void add(CommandLine line) {
         UsageMessageSpec usage = line.getCommandSpec().usageMessage();
         usage.sectionMap()
-                .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> COMMANDS.replace("\n", System.lineSeparator()));
+                .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> COMMANDS.replace("\n", System.lineSeparator()));
         usage.sectionKeys(List.of(
                 UsageMessageSpec.SECTION_KEY_SYNOPSIS_HEADING,
                 UsageMessageSpec.SECTION_KEY_SYNOPSIS,

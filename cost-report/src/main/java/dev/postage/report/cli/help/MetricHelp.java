@@ -34,7 +34,7 @@ public final class MetricHelp {
         List<String> sections = new ArrayList<>(usage.sectionKeys());
         sections.add(sections.indexOf(UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST_HEADING), SECTION);
         usage.sectionKeys(sections);
-        usage.sectionMap().put(SECTION, help -> String.format("%nMetrics:%n%s%n", wrapped(names, usage.width())));
+        usage.sectionMap().put(SECTION, _ -> String.format("%nMetrics:%n%s%n", wrapped(names, usage.width())));
     }
 
     private static String wrapped(Iterable<String> names, int width) {

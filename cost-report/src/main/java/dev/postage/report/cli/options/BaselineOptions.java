@@ -63,11 +63,11 @@ public final class BaselineOptions {
         if (!isOpen() || existing.isEmpty()) {
             return name.map(Requests::baselineName);
         }
-        String chosen = existing.size() == 1 ? existing.get(0) : Baselines.USUAL_NAME;
+        String chosen = existing.size() == 1 ? existing.getFirst() : Baselines.USUAL_NAME;
         if (!existing.contains(chosen)) {
             throw LaunchException.notComparable("nothing was checked, because there are several baselines and none is '"
                     + Baselines.USUAL_NAME + "': " + String.join(", ", existing)
-                    + ". Choose one, as in --baseline " + existing.get(0) + ", or pass --no-baseline");
+                    + ". Choose one, as in --baseline " + existing.getFirst() + ", or pass --no-baseline");
         }
         console.say("Comparing with baseline '" + chosen + "'");
         return Optional.of(chosen);

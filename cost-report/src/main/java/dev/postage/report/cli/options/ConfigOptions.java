@@ -98,6 +98,6 @@ public final class ConfigOptions {
                     + String.join(", ", ScenarioSelection.all(configuration).names()) + ", or a program, as in: "
                     + program.example());
         }
-        return GraphSubject.ofScenario(configuration, arguments.names().get(0), broker);
+        return GraphSubject.ofScenario(configuration, arguments.names().getFirst(), broker);
     }
 }

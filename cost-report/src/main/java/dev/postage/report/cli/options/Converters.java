@@ -31,7 +31,7 @@ public final class Converters {
     private static Long number(String text) {
         try {
             return Long.valueOf(text);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new TypeConversionException("'" + text + "' is not a whole number");
         }
     }

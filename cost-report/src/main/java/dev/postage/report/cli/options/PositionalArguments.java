@@ -32,7 +32,7 @@ public record PositionalArguments(List<String> names, Optional<List<String>> pro
      */
     public List<String> forBuild() {
         if (!names.isEmpty()) {
-            throw new UsageException("'" + names.get(0) + "' is unexpected. Arguments for the build go after '--'");
+            throw new UsageException("'" + names.getFirst() + "' is unexpected. Arguments for the build go after '--'");
         }
         return program.orElse(List.of());
     }

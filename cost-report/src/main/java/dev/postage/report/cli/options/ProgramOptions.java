@@ -153,7 +153,7 @@ public final class ProgramOptions {
         Optional<Load> load = load(program);
         if (load.isEmpty() && StartScript.of(program).isPresent()) {
             throw new UsageException(
-                    words.get(0) + " is a start script, which only works for a service. Add --load with a"
+                    words.getFirst() + " is a start script, which only works for a service. Add --load with a"
                             + " shell command that sends {n} requests, or " + StartScript.INSTEAD);
         }
         if (load.isEmpty() && BenchmarkSuite.isStartedBy(program)) {
@@ -224,7 +224,7 @@ public final class ProgramOptions {
     public long middle() {
         List<Long> at = at();
         long smaller = at.get(at.size() - 2);
-        if (at.get(at.size() - 1) != 2 * smaller) {
+        if (at.getLast() != 2 * smaller) {
             throw new UsageException(
                     "--at " + String.join(",", at.stream().map(String::valueOf).toList())
                             + " does not work here: the last number must be twice the one before, as in 1,1000,2000");
@@ -302,7 +302,7 @@ public final class ProgramOptions {
 
     private void checkAscending() {
         List<Long> at = at();
-        boolean ascending = at.size() >= 2 && at.get(0) >= 1;
+        boolean ascending = at.size() >= 2 && at.getFirst() >= 1;
         for (int i = 1; i < at.size(); i++) {
             ascending &= at.get(i - 1) < at.get(i);
         }

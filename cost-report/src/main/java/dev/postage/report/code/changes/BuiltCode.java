@@ -34,14 +34,14 @@ public record BuiltCode(Map<String, Map<String, List<Method>>> modules) {
     private static Map<String, List<Method>> methods(List<CompiledClass> classes) {
         Map<String, List<Method>> all = new TreeMap<>();
         for (CompiledClass type : classes) {
-            List<Method> methods = all.computeIfAbsent(SourceNames.stable(type.name()), any -> new ArrayList<>());
+            List<Method> methods = all.computeIfAbsent(SourceNames.stable(type.name()), _ -> new ArrayList<>());
             for (MethodCode method : type.methods()) {
                 String name = SourceNames.stable(method.key().name());
                 String lines = String.join("", method.lineTokens());
                 methods.add(new Method(name, method.digest(), lines, String.join("", method.calls())));
             }
         }
-        all.replaceAll((name, methods) -> methods.stream()
+        all.replaceAll((_, methods) -> methods.stream()
                 .sorted(Comparator.comparing(Method::name).thenComparing(Method::digest))
                 .distinct()
                 .toList());

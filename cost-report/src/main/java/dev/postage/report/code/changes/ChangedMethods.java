@@ -41,7 +41,7 @@ public final class ChangedMethods {
         classes = now.files().byName();
         forwarding = new ForwardingMethods(classes);
         classes.forEach((name, type) -> identities
-                .computeIfAbsent(SourceNames.stable(name), any -> new HashSet<>())
+                .computeIfAbsent(SourceNames.stable(name), _ -> new HashSet<>())
                 .addAll(type.methods().stream().map(CodeDiff::identity).toList()));
         saved.keySet().forEach(name -> comparable.add(CompiledClass.topLevel(name)));
         if (before.inventory().complete()) {
@@ -72,7 +72,7 @@ public final class ChangedMethods {
                         method.key().className() + "." + method.key().name()))
                 .collect(Collectors.toSet());
         saved.forEach((name, methods) -> methods.stream()
-                .filter(method -> complete || classes.containsKey(CompiledClass.topLevel(name)))
+                .filter(_ -> complete || classes.containsKey(CompiledClass.topLevel(name)))
                 .filter(method -> !present.contains(name + "." + method.name()))
                 .forEach(method -> departed.add(CodeDiff.identity(method))));
     }
@@ -119,9 +119,9 @@ public final class ChangedMethods {
         List<SavedMethod> versions =
                 replaced.stream().filter(old -> old.hasNameOf(method)).toList();
         CodeChange.Kind kind = versions.isEmpty() ? CodeChange.Kind.ADDED : CodeChange.Kind.CHANGED;
-        MethodCode.SourceLine line = method.lines().get(0);
+        MethodCode.SourceLine line = method.lines().getFirst();
         if (versions.size() == 1) {
-            line = CodeDiff.afterDeletion(versions.get(0), method).findFirst().orElse(line);
+            line = CodeDiff.afterDeletion(versions.getFirst(), method).findFirst().orElse(line);
         }
         return new CodeChange(kind, method.key(), method.sourceFile(), line.number(), false, false);
     }

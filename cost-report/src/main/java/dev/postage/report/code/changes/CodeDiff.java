@@ -68,7 +68,7 @@ public final class CodeDiff {
         before.classes().forEach((name, saved) -> {
             List<MethodCode> topLevel = classes.get(CompiledClass.topLevel(name));
             if (topLevel != null && hasLostAny(saved, classes.getOrDefault(name, List.of()))) {
-                changes.add(ofClass(topLevel.get(0), false));
+                changes.add(ofClass(topLevel.getFirst(), false));
             }
         });
         // a provider is the data of its own tests, and says nothing about the others in its class
@@ -151,7 +151,7 @@ public final class CodeDiff {
                 changes.add(before.map(saved -> changed(saved, method, moved)).orElseGet(() -> added(method, moved))));
         unmatched.stream()
                 .filter(CodeDiff::mayBeInherited)
-                .forEach(saved -> changes.add(removed(saved, methods.get(0))));
+                .forEach(saved -> changes.add(removed(saved, methods.getFirst())));
         return changes;
     }
 

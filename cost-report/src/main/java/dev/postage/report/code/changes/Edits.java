@@ -117,7 +117,7 @@ public final class Edits {
 
     private static Optional<MethodKey> onlyOne(List<MethodKey> keys, Predicate<MethodKey> wanted) {
         List<MethodKey> found = keys.stream().filter(wanted).toList();
-        return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
     }
 
     /** The methods that one of today's classes declares. */
@@ -216,7 +216,7 @@ public final class Edits {
                     .filter(each -> ownerOf.apply(each.key()).equals(owner))
                     .allMatch(each -> onlyInserts(type, each, changed));
             MethodKey stable = SourceNames.stable(key);
-            editedIn.computeIfAbsent(stable, any -> new HashSet<>()).add(type.name());
+            editedIn.computeIfAbsent(stable, _ -> new HashSet<>()).add(type.name());
             List<MethodNode> code = nodes.getOrDefault(owner, List.of());
             Set<String> kept = new HashSet<>();
             code.forEach(node -> kept.addAll(KeptObjects.calleesIn(node)));
@@ -259,7 +259,7 @@ public final class Edits {
         for (MethodCode method : type.methods()) {
             for (MethodCode.SourceLine line : method.lines()) {
                 if (!known.contains(CodeDiff.identity(method)) && !old.remove(line.token()) && line.number() > 0) {
-                    lines.computeIfAbsent(method.key(), any -> new TreeSet<>()).add(line.number());
+                    lines.computeIfAbsent(method.key(), _ -> new TreeSet<>()).add(line.number());
                 }
             }
         }

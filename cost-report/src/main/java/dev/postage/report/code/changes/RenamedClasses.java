@@ -62,12 +62,12 @@ final class RenamedClasses {
         RenamedClasses finder = new RenamedClasses(before, now);
         Predicate<String> topLevel = name -> CompiledClass.topLevel(name).equals(name);
         finder.pair(topLevel, SourceNames::withoutPackage, finder::sharesHalfItsMethods);
-        finder.pair(topLevel, name -> "", finder::sharesHalfItsMethods);
+        finder.pair(topLevel, _ -> "", finder::sharesHalfItsMethods);
         finder.pair(
                 name -> SourceNames.stable(name).equals(name) && !name.endsWith("$N"),
-                name -> "",
+                _ -> "",
                 finder::sharesHalfItsMethods);
-        finder.pair(topLevel, name -> "", finder::sharesRenamedMethods);
+        finder.pair(topLevel, _ -> "", finder::sharesRenamedMethods);
         finder.pairPackages();
         return new ClassNames(finder.oldNames);
     }
@@ -95,7 +95,7 @@ final class RenamedClasses {
                 .map(CodeDiff::identity)
                 .collect(Collectors.toSet());
         Consumer<String> use =
-                name -> users.computeIfAbsent(name, key -> new TreeSet<>()).add(type.name());
+                name -> users.computeIfAbsent(name, _ -> new TreeSet<>()).add(type.name());
         type.parents().forEach(use);
         for (MethodCode method : type.methods()) {
             method.traits().classesUsed().stream()
@@ -137,7 +137,7 @@ final class RenamedClasses {
     /** The baseline lacks the tests that did not run and, without an inventory, the classes that reflection did not pick. */
     private boolean mayReplace(CompiledClass type, String old) {
         boolean wasTest = before.classes().containsKey(old)
-                && saved.get(old).get(0).exact().isEmpty();
+                && saved.get(old).getFirst().exact().isEmpty();
         boolean moved = SourceNames.withoutPackage(old).equals(SourceNames.withoutPackage(type.name()));
         boolean plausible = type.ofTests() ? loaded.contains(type) : now.isComplete() || users.containsKey(type.name());
         return wasTest == type.ofTests() && (moved || plausible);
@@ -159,7 +159,7 @@ final class RenamedClasses {
         }
         List<CompiledClass> copies =
                 involved.stream().map(new ClassNames(names)::in).toList();
-        return sharesHalfItsMethods(new RenamedMethods(saved, copies).undoIn(copies.get(0)), old);
+        return sharesHalfItsMethods(new RenamedMethods(saved, copies).undoIn(copies.getFirst()), old);
     }
 
     private boolean sharesHalfItsMethods(CompiledClass type, String old) {

@@ -81,7 +81,7 @@ final class RenamedMethods {
                 .filter(index -> !isSaved(type.methods().get(index)))
                 .mapToObj(methods::get)
                 .forEach(method -> rename(type.name(), method, member -> {
-                    mentions.computeIfAbsent(base(member.name()), name -> new HashSet<>())
+                    mentions.computeIfAbsent(base(member.name()), _ -> new HashSet<>())
                             .add(new Body(type.name(), method));
                     return member.name();
                 }));
@@ -119,7 +119,7 @@ final class RenamedMethods {
                         .anyMatch(body -> hasSavedBody(digest(body, assuming(member, old)))
                                 && !hasSavedBody(digest(body, this::oldName))))
                 .toList();
-        return fitting.stream().findFirst().filter(any -> fitting.size() == 1);
+        return fitting.stream().findFirst().filter(_ -> fitting.size() == 1);
     }
 
     private Function<Member, String> assuming(Member member, String old) {

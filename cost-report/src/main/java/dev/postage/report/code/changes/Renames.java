@@ -130,7 +130,7 @@ public final class Renames {
                 .toList();
         List<Twins> closest = same.isEmpty() ? namesakes : same;
         String name =
-                overloads.isEmpty() ? saved.name() : overloads.get(0).key().name();
+                overloads.isEmpty() ? saved.name() : overloads.getFirst().key().name();
         String exact = String.join("", tokens(List.of(saved.exact()), same, Renames::exact));
         List<String> lines = tokens(saved.lineTokens(), closest, MethodCode::lineTokens);
         List<String> calls = tokens(saved.callTokens(), closest, Renames::callsInOrder);
@@ -139,7 +139,7 @@ public final class Renames {
         if (same.isEmpty()) {
             return new SavedMethod(name, saved.overload(), saved.digest(), exact, tokens, saved.cost());
         }
-        MethodCode unchanged = same.get(0).now();
+        MethodCode unchanged = same.getFirst().now();
         String overload = SavedCode.overload(unchanged.key(), overloads);
         return new SavedMethod(name, overload, unchanged.digest(), exact, tokens, saved.cost());
     }

@@ -113,7 +113,7 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes, Inventory 
     /** Without the methods that a run of only some tests has saved, so that a comparison finds them changed. */
     public SavedCode withoutProvisional() {
         SortedMap<String, List<SavedMethod>> settled = new TreeMap<>(classes);
-        settled.replaceAll((name, methods) ->
+        settled.replaceAll((_, methods) ->
                 methods.stream().filter(method -> !method.isProvisional()).toList());
         return new SavedCode(settled, inventory);
     }

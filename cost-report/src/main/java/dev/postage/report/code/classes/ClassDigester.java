@@ -40,7 +40,7 @@ final class ClassDigester extends ClassVisitor {
         try {
             digester = new ClassDigester(classFile);
             new ClassReader(classFile).accept(digester, ClassReader.SKIP_FRAMES);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return List.of();
         }
         return digester.result(ofTests);

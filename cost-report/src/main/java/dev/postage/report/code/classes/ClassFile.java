@@ -57,7 +57,7 @@ public final class ClassFile {
     public static Optional<ClassFile> of(byte[] bytes) {
         try {
             return Optional.of(new ClassFile(bytes));
-        } catch (RuntimeException unreadable) {
+        } catch (RuntimeException _) {
             return Optional.empty();
         }
     }
@@ -185,7 +185,7 @@ public final class ClassFile {
         try {
             reading.accept(new ClassReader(bytes));
             return true;
-        } catch (RuntimeException damaged) {
+        } catch (RuntimeException _) {
             return false;
         }
     }

@@ -42,7 +42,7 @@ public final class ClassIndex {
 
     /** Indexes class files by their headers. */
     public static ClassIndex of(Stream<ClassFile> files) {
-        return new ClassIndex(files.map(file -> new Entry(file, file::parse)), name -> Optional.empty());
+        return new ClassIndex(files.map(file -> new Entry(file, file::parse)), _ -> Optional.empty());
     }
 
     /**
@@ -71,7 +71,7 @@ public final class ClassIndex {
 
     /** The same instance for each call; empty if the class is neither indexed nor on the class path. */
     public Optional<ClassNode> find(String type) {
-        return entry(type).map(entry -> nodes.computeIfAbsent(type, name -> entry.parser.get()));
+        return entry(type).map(entry -> nodes.computeIfAbsent(type, _ -> entry.parser.get()));
     }
 
     /** The superclass and the interfaces that a class names; none if it is unknown. */
@@ -105,7 +105,7 @@ public final class ClassIndex {
             for (String subtype : own.keySet()) {
                 ancestorsOf(subtype).stream()
                         .skip(1)
-                        .forEach(above -> subtypes.computeIfAbsent(above, name -> new ArrayList<>())
+                        .forEach(above -> subtypes.computeIfAbsent(above, _ -> new ArrayList<>())
                                 .add(subtype));
             }
         }

@@ -31,17 +31,17 @@ public final class CompiledClass {
 
     /** Its binary name. */
     public String name() {
-        return methods.get(0).key().className();
+        return methods.getFirst().key().className();
     }
 
     /** Whether it is compiled from the project's tests. */
     public boolean ofTests() {
-        return methods.get(0).ofTests();
+        return methods.getFirst().ofTests();
     }
 
     /** The name of its source file, without folders; empty if the compiler left it out. */
     public String sourceFile() {
-        return methods.get(0).sourceFile();
+        return methods.getFirst().sourceFile();
     }
 
     /** Javac inlines only constants, and names their class. Other compilers inline code too, and may leave no trace. */
@@ -82,7 +82,7 @@ public final class CompiledClass {
             ClassWriter writer = new ClassWriter(0);
             edited.accept(writer);
             return of(writer.toByteArray(), ofTests()).orElse(this);
-        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+        } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
             return this;
         }
     }

@@ -19,10 +19,10 @@ public final class ControlFlow {
     private Optional<List<NavigableSet<Integer>>> loops = Optional.empty();
 
     void add(int from, int to, boolean byException) {
-        successors.computeIfAbsent(from, any -> new HashSet<>()).add(to);
-        predecessors.computeIfAbsent(to, any -> new HashSet<>()).add(from);
+        successors.computeIfAbsent(from, _ -> new HashSet<>()).add(to);
+        predecessors.computeIfAbsent(to, _ -> new HashSet<>()).add(from);
         if (!byException) {
-            normal.computeIfAbsent(from, any -> new HashSet<>()).add(to);
+            normal.computeIfAbsent(from, _ -> new HashSet<>()).add(to);
         }
     }
 

@@ -63,12 +63,12 @@ public final class LazyInitialisers {
                 String owner =
                         nameOf(node.name, owners.of(method.name, method.desc).split("\\.", 2)[0]);
                 if (ran.contains(owner) || method.name.equals("<clinit>")) {
-                    methods.computeIfAbsent(nameOf(node.name, method.name), any -> new ArrayList<>())
+                    methods.computeIfAbsent(nameOf(node.name, method.name), _ -> new ArrayList<>())
                             .add(new Body(owner, new ValueFlow(method), singleton));
                     node.interfaces.stream()
                             .filter(name -> !name.startsWith("java/"))
                             .forEach(name -> implementations
-                                    .computeIfAbsent(nameOf(name, method.name), key -> new ArrayList<>())
+                                    .computeIfAbsent(nameOf(name, method.name), _ -> new ArrayList<>())
                                     .add(owner));
                 }
             }
@@ -142,7 +142,7 @@ public final class LazyInitialisers {
                 .collect(Collectors.toSet());
         Set<SourceSite> outsideLoops = new HashSet<>(sites);
         code.stream()
-                .filter(each -> body.flow.loopsAround(each).anyMatch(loop -> code.contains(loop.get(0))))
+                .filter(each -> body.flow.loopsAround(each).anyMatch(loop -> code.contains(loop.getFirst())))
                 .forEach(each -> outsideLoops.remove(ValueFlow.siteOf(each)));
         Set<String> reached = ValueFlow.closure(
                 Stream.concat(entered.stream(), callees(code)).toList(),

@@ -67,7 +67,7 @@ public final class LogArguments {
         if (call.callee().endsWith("#printStackTrace")) {
             return flow.where(each -> each instanceof MethodInsnNode it && it.desc.equals("()V")).stream()
                     .filter(each -> ValueFlow.siteOf(each).equals(site))
-                    .map(any -> "err with printStackTrace");
+                    .map(_ -> "err with printStackTrace");
         }
         return flow.where(each -> each instanceof MethodInsnNode it && it.owner.equals("java/io/PrintStream")).stream()
                 .filter(print -> Stream.concat(Stream.of(print), onlyFor(List.of(print), flow).stream())

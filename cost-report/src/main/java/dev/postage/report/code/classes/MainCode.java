@@ -209,7 +209,7 @@ public final class MainCode {
                 .filter(each -> each instanceof MethodInsnNode && each.getOpcode() != Opcodes.INVOKEINTERFACE)
                 .map(call -> implementations(Target.of(call).orElseThrow()))
                 .filter(targets -> targets.size() == 1)
-                .map(targets -> targets.get(0));
+                .map(targets -> targets.getFirst());
     }
 
     /** The methods with code that a call of the project's own method can reach. */

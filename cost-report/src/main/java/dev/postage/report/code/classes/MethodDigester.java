@@ -83,7 +83,7 @@ public final class MethodDigester extends MethodVisitor {
     private LineDigest instruction(int opcode, Digest operands) {
         instructions++;
         whole.add(opcode).add(operands);
-        LineDigest current = lines.computeIfAbsent(line, number -> new LineDigest(new Digest(), new LinkedHashSet<>()));
+        LineDigest current = lines.computeIfAbsent(line, _ -> new LineDigest(new Digest(), new LinkedHashSet<>()));
         current.digest().add(opcode).add(operands);
         return current;
     }

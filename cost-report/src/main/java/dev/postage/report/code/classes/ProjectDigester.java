@@ -43,14 +43,14 @@ public final class ProjectDigester {
     public static Optional<String> digestOf(ClassFile file) {
         try {
             return Optional.of(CanonicalClass.whole(file).digest().hex());
-        } catch (RuntimeException damaged) {
+        } catch (RuntimeException _) {
             return Optional.empty();
         }
     }
 
     /** Adds a class, and returns its methods; none if the file is not a readable class. */
     public List<MethodCode> add(byte[] classFile, boolean ofTests) {
-        return seen.computeIfAbsent(ByteBuffer.wrap(classFile), key -> addNew(classFile, ofTests))
+        return seen.computeIfAbsent(ByteBuffer.wrap(classFile), _ -> addNew(classFile, ofTests))
                 .map(CompiledClass::methods)
                 .orElse(List.of());
     }
@@ -77,7 +77,7 @@ public final class ProjectDigester {
 
     private void addWhole(CompiledClass type) {
         CanonicalClass whole = CanonicalClass.whole(type.file());
-        nests.computeIfAbsent(CompiledClass.topLevel(type.name()), name -> new ArrayList<>())
+        nests.computeIfAbsent(CompiledClass.topLevel(type.name()), _ -> new ArrayList<>())
                 .add(new Part(type.name(), whole.position(), whole.digest().hex(), whole, type.methods()));
         if (type.name().endsWith(PACKAGE_INFO)) {
             methods.add(ofPackage(type.name(), type.sourceFile(), whole.digest()));

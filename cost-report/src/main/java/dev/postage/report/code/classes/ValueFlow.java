@@ -54,7 +54,7 @@ public final class ValueFlow extends SourceInterpreter {
                     return true;
                 }
             }.analyze("this", method);
-        } catch (AnalyzerException unverifiable) {
+        } catch (AnalyzerException _) {
             operands.clear();
         }
     }
@@ -167,7 +167,7 @@ public final class ValueFlow extends SourceInterpreter {
     public static <T> Set<T> closure(Collection<T> start, Function<T, Stream<T>> step) {
         Set<T> reached = new HashSet<>(start);
         for (List<T> open = new ArrayList<>(start); !open.isEmpty(); ) {
-            step.apply(open.remove(open.size() - 1)).filter(reached::add).forEach(open::add);
+            step.apply(open.removeLast()).filter(reached::add).forEach(open::add);
         }
         return reached;
     }
@@ -175,7 +175,7 @@ public final class ValueFlow extends SourceInterpreter {
     @Override
     public SourceValue newParameterValue(boolean ofInstance, int local, Type type) {
         parameters.add(new TypeInsnNode(NOP, type.getInternalName()));
-        return new SourceValue(type.getSize(), parameters.get(parameters.size() - 1));
+        return new SourceValue(type.getSize(), parameters.getLast());
     }
 
     @Override

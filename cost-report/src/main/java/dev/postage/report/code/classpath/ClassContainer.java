@@ -62,7 +62,7 @@ sealed interface ClassContainer {
         private boolean has(String name) {
             try {
                 return Files.isRegularFile(root.resolve(name));
-            } catch (InvalidPathException e) {
+            } catch (InvalidPathException _) {
                 return false;
             }
         }

@@ -94,7 +94,7 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
                 source.container()
                         .read(missing.keySet(), javaRelease)
                         .forEach((file, bytes) -> found.put(missing.remove(file), bytes));
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // the JVM finds no classes there either
             }
         }

@@ -32,7 +32,7 @@ final class ClassOrigins {
         this.ownArtifacts = built.stream()
                 .filter(source -> source.artifacts().size() == 1
                         && !ShadedJar.of(source, entryPoints).hasLibraries())
-                .map(source -> source.artifacts().get(0))
+                .map(source -> source.artifacts().getFirst())
                 .toList();
         for (CodeSource source : sources) {
             Predicate<String> isOwn = ownIn(source);
@@ -55,15 +55,15 @@ final class ClassOrigins {
 
     private Predicate<String> ownIn(CodeSource source) {
         if (entryPoints.isHarness(source)) {
-            return name -> false;
+            return _ -> false;
         }
         if (source.kind() == Kind.APPLICATION) {
-            return name -> true;
+            return _ -> true;
         }
         if (isBuiltHere(source)) {
             return ownInBuiltJar(source);
         }
-        return isReleasedWithOwn(source) ? name -> true : project::hasCompiled;
+        return isReleasedWithOwn(source) ? _ -> true : project::hasCompiled;
     }
 
     private boolean isBuiltHere(CodeSource source) {

@@ -96,7 +96,7 @@ public record ClassPath(JavaArguments java, Path directory) {
         }
         List<String> given = values(CLASS_PATH).toList();
         if (!given.isEmpty()) {
-            return split(given.get(given.size() - 1));
+            return split(given.getLast());
         }
         boolean startsClass =
                 java.mainClass().filter(name -> !name.endsWith(SOURCE)).isPresent();
@@ -155,7 +155,7 @@ public record ClassPath(JavaArguments java, Path directory) {
             byte[] source = Files.readAllBytes(directory.resolve(file));
             Matcher declared = PACKAGE.matcher(new String(source, StandardCharsets.UTF_8));
             return declared.find() ? declared.group(1) + "." + name : name;
-        } catch (IOException | InvalidPathException e) {
+        } catch (IOException | InvalidPathException _) {
             return name;
         }
     }
@@ -163,7 +163,7 @@ public record ClassPath(JavaArguments java, Path directory) {
     private Stream<Path> resolved(String entry) {
         try {
             return Stream.of(directory.resolve(entry).toAbsolutePath().normalize());
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             return Stream.empty();
         }
     }

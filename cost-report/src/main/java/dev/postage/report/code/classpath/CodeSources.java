@@ -49,7 +49,7 @@ public final class CodeSources {
         try (ZipFile zip = new ZipFile(file.toFile())) {
             JarContent jar = JarContent.of(zip);
             return Optional.of(new CodeSource(file, kind, jar.artifacts(), archive(file, jar, "")));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }
@@ -95,7 +95,7 @@ public final class CodeSources {
             } else {
                 sources.add(new CodeSource(file, Kind.JAR, jar.artifacts(), archive(file, jar, "")));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the JVM finds no classes there either
         }
     }
@@ -152,7 +152,7 @@ public final class CodeSources {
             return url.isEmpty() || !"file".equals(target.getProtocol())
                     ? Optional.empty()
                     : Optional.of(new File(host + path).toPath().normalize());
-        } catch (IllegalArgumentException | IOException e) {
+        } catch (IllegalArgumentException | IOException _) {
             return Optional.empty();
         }
     }

@@ -41,7 +41,7 @@ final class FieldFlow extends BasicInterpreter {
                 new Analyzer<>(flow).analyze(owner, method);
             }
             return flow;
-        } catch (AnalyzerException e) {
+        } catch (AnalyzerException _) {
             return new FieldFlow(namesField);
         }
     }
@@ -89,7 +89,7 @@ final class FieldFlow extends BasicInterpreter {
     @Override
     public BasicValue naryOperation(AbstractInsnNode instruction, List<? extends BasicValue> values)
             throws AnalyzerException {
-        boolean onValue = !values.isEmpty() && FOLLOWED.equals(values.get(0));
+        boolean onValue = !values.isEmpty() && FOLLOWED.equals(values.getFirst());
         if (onValue
                 && values.size() > 1
                 && instruction instanceof MethodInsnNode call

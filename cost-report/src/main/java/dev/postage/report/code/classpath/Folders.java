@@ -25,7 +25,7 @@ final class Folders {
     public static List<Path> children(Path folder) {
         try (Stream<Path> children = Files.list(folder)) {
             return children.sorted().toList();
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             return List.of();
         }
     }
@@ -77,7 +77,7 @@ final class Folders {
                 + new String(name, StandardCharsets.ISO_8859_1);
         try {
             return Files.readString(file, StandardCharsets.ISO_8859_1).contains(constant);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -57,7 +57,7 @@ public final class IndirectOptions {
             // malformed bytes do not matter, because flags are ASCII
             return words(
                     new String(Files.readAllBytes(directory.resolve(option.substring(1))), StandardCharsets.UTF_8));
-        } catch (IOException | InvalidPathException e) {
+        } catch (IOException | InvalidPathException _) {
             // the launcher will report the unreadable file
             return Stream.of(option);
         }

@@ -81,7 +81,7 @@ record JarContent(Set<String> entries, Reader reader) {
             return Optional.ofNullable(jar.getManifest())
                     .orElseGet(Manifest::new)
                     .getMainAttributes();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return new Attributes();
         }
     }
@@ -97,7 +97,7 @@ record JarContent(Set<String> entries, Reader reader) {
 
     /** All Maven artifacts in it. */
     List<Artifact> artifacts() throws IOException {
-        return artifactsOf(group -> true);
+        return artifactsOf(_ -> true);
     }
 
     /** Only the artifacts that share a group with one of these, because reading from a nested jar is slow. */
@@ -122,7 +122,7 @@ record JarContent(Set<String> entries, Reader reader) {
         Properties properties = new Properties();
         try {
             properties.load(new ByteArrayInputStream(pomProperties));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return "";
         }
         return properties.getProperty("version", "");

@@ -27,7 +27,7 @@ public final class JvmEnvironment {
         SortedMap<String, String> cleared = new TreeMap<>();
         SortedMap<String, String> inAnyCase = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         inAnyCase.putAll(environment);
-        boolean windows = inAnyCase.containsKey(KEPT_ON_WINDOWS.get(0));
+        boolean windows = inAnyCase.containsKey(KEPT_ON_WINDOWS.getFirst());
         Map<String, String> known = windows ? inAnyCase : environment;
         for (String name : windows ? KEPT_ON_WINDOWS : KEPT) {
             if (known.containsKey(name)) {

@@ -57,7 +57,7 @@ final class LibraryList {
         if (versioned.matches()) {
             add(versioned.group(1), versioned.group(2), classes);
         } else if (source.artifacts().size() == 1) {
-            add(name, source.artifacts().get(0).version(), classes);
+            add(name, source.artifacts().getFirst().version(), classes);
         } else {
             Attributes manifest = jar.nested().isEmpty() ? JarContent.manifestOf(jar.file()) : new Attributes();
             Object version = manifest.getOrDefault(Attributes.Name.IMPLEMENTATION_VERSION, "unversioned");

@@ -34,7 +34,7 @@ public final class OutermostMethods {
                 MethodKey caller = normalised(call.caller());
                 String callee = signature(call.callee());
                 if (!call.byReference() && signatures.contains(callee) && !callee.equals(signature(caller))) {
-                    callees.computeIfAbsent(caller, any -> new HashSet<>()).add(callee);
+                    callees.computeIfAbsent(caller, _ -> new HashSet<>()).add(callee);
                 }
             }
         }

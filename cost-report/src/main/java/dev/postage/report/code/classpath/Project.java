@@ -72,7 +72,7 @@ public final class Project {
     private static Optional<Path> existing(Path folder, String name) {
         try {
             return Optional.of(folder.resolve(name)).filter(Files::exists);
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             return Optional.empty();
         }
     }
@@ -107,7 +107,7 @@ public final class Project {
                     || Pattern.compile("<(module|subproject)>\\s*(\\./)?" + Pattern.quote(path) + "[/\\s<]")
                             .matcher(pom)
                             .find();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -38,7 +38,7 @@ record ShadedJar(CodeSource jar, List<String> starts, Optional<Artifact> artifac
     /** All classes of a jar without libraries. Otherwise the most specific package with a known owner decides. */
     Predicate<String> ownClasses() {
         if (!hasLibraries()) {
-            return name -> true;
+            return _ -> true;
         }
         Map<String, Boolean> isOwn = new HashMap<>();
         ownRoots().forEach(root -> isOwn.put(root, true));

@@ -82,7 +82,7 @@ public final class SourceFiles {
     /** The source of a class, unless several modules have a file of that name in its package. */
     public Optional<SourceText> onlyText(String className, String fileName) {
         List<Path> files = forRelease(candidates(className, fileName), 0);
-        return files.size() == 1 ? read(files.get(0)) : Optional.empty();
+        return files.size() == 1 ? read(files.getFirst()) : Optional.empty();
     }
 
     /** What a build has generated only counts if nobody wrote such a file. */
@@ -133,13 +133,13 @@ public final class SourceFiles {
         List<Path> files = preferring(candidates(className, fileName), file -> file.startsWith(directory));
         files = forRelease(
                 preferring(files, file -> !TEST_FOLDER.matcher(relative(file)).find()), release);
-        return files.size() == 1 ? Optional.of(files.get(0)) : Optional.empty();
+        return files.size() == 1 ? Optional.of(files.getFirst()) : Optional.empty();
     }
 
     Optional<SourceText> read(Path file) {
         try {
             return Optional.of(SourceText.of(relative(file), Files.readAllBytes(file)));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }
@@ -170,7 +170,7 @@ public final class SourceFiles {
         for (Path child : Folders.children(folder)) {
             String name = Folders.name(child);
             if (!Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)) {
-                byName.computeIfAbsent(name, first -> new ArrayList<>(1)).add(child);
+                byName.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(child);
             } else if (!inSources && Project.isGenerated(child)) {
                 Folders.children(child).stream()
                         .filter(output -> Folders.name(output).startsWith("generated")

@@ -54,10 +54,10 @@ public final class SourceMatcher {
 
     /** The source of a class, given its binary name and the file name that it records. */
     public SourceVersion of(String className, String fileName) {
-        return versions.computeIfAbsent(className + " " + fileName, key -> {
+        return versions.computeIfAbsent(className + " " + fileName, _ -> {
             try {
                 return match(className, fileName);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return SourceVersion.unknown(fileName + " or its class file could not be read.");
             }
         });
@@ -74,7 +74,7 @@ public final class SourceMatcher {
                             .toInstant()
                             .isAfter(compiledAt(className, compiled.orElseThrow()));
             return newer ? name : Optional.empty();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // a build is replacing the file
             return Optional.empty();
         }

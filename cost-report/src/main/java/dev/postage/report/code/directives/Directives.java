@@ -55,7 +55,7 @@ public final class Directives {
     public List<String> warnings() {
         Map<String, List<String>> placesByRemedy = new LinkedHashMap<>();
         open.forEach((directive, remedy) ->
-                placesByRemedy.computeIfAbsent(remedy, any -> new ArrayList<>()).add(directive.place()));
+                placesByRemedy.computeIfAbsent(remedy, _ -> new ArrayList<>()).add(directive.place()));
         List<String> warnings = new ArrayList<>();
         placesByRemedy.forEach((remedy, places) -> {
             String subject = places.size() == 1 ? "The mark at %s has" : "The marks at %s have";

@@ -25,7 +25,7 @@ public record HotPath(
     static HotPath from(List<MainCode.Method> start, MainCode code, boolean byName) {
         Set<MainCode.Method> reached = ValueFlow.closure(start, code::calleesOf);
         return new HotPath(
-                start.get(0).key(),
+                start.getFirst().key(),
                 reached.stream().map(MainCode.Method::key).collect(Collectors.toSet()),
                 ValueFlow.closure(start, code::certainCalleesOf).stream()
                         .map(MainCode.Method::key)

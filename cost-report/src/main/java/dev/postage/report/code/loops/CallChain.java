@@ -14,11 +14,11 @@ import java.util.stream.Stream;
  */
 record CallChain(List<Site> sites, Access access, int unseen, SortedSet<String> statements) {
     Site head() {
-        return sites.get(0);
+        return sites.getFirst();
     }
 
     Site last() {
-        return sites.get(sites.size() - 1);
+        return sites.getLast();
     }
 
     /** The subject of its access, or else the method that makes it. */

@@ -65,7 +65,7 @@ final class ChainSearch {
         if (!path.statement().isEmpty()) {
             statements.add(Items.redact("sql.statements", path.statement()));
         }
-        CallChain chain = new CallChain(List.of(sites.get(sites.size() - 1)), access.get(), 0, statements);
+        CallChain chain = new CallChain(List.of(sites.getLast()), access.get(), 0, statements);
         add(chain);
         for (int i = sites.size() - 2; i >= 0; i--) {
             chain = chain.from(sites.get(i), reads.refined(chain.access(), sites.get(i), false), true);
@@ -78,7 +78,7 @@ final class ChainSearch {
             Site site = new Site(method, each);
             Target.of(each)
                     .ifPresent(target -> calls.computeIfAbsent(
-                                    target.name() + target.descriptor(), any -> new ArrayList<>())
+                                    target.name() + target.descriptor(), _ -> new ArrayList<>())
                             .add(site));
             if (each.getOpcode() == Opcodes.GETFIELD || Target.of(each).isPresent()) {
                 reads.declaredAt(site)

@@ -53,7 +53,7 @@ public record ItemCall(Use use, Route route, Answer certain, boolean tested) {
 
     /** The line that reads or writes. */
     public LineCost last() {
-        return route.lines.get(route.lines.size() - 1);
+        return route.lines.getLast();
     }
 
     /** The name of the first method outside that of the loop on its way. */

@@ -163,7 +163,7 @@ final class ItemLoops {
                 || chain.sites().stream().skip(1).limit(1).anyMatch(lambda -> {
                     List<AbstractInsnNode> parameters =
                             loops.of(lambda.method()).flow.parameters();
-                    return !parameters.isEmpty() && callsHandler(lambda, parameters.get(parameters.size() - 1));
+                    return !parameters.isEmpty() && callsHandler(lambda, parameters.getLast());
                 });
     }
 

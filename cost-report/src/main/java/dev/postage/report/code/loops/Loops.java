@@ -67,14 +67,14 @@ public final class Loops {
         this.bodies = flow.paths().loops();
         flow.where(each -> each.getOpcode() == Opcodes.AASTORE || calls(each, ".*", "<init>|set.*|append|put|add.*"))
                 .forEach(setter -> flow.operand(setter, 0)
-                        .forEach(value -> setters.computeIfAbsent(value, any -> new ArrayList<>())
+                        .forEach(value -> setters.computeIfAbsent(value, _ -> new ArrayList<>())
                                 .add(setter)));
     }
 
     /** Whether a call in these methods is repeated, but only for each page, chunk or attempt. */
     public static boolean takesBatches(List<MethodNode> code, SourceSite site) {
         return code.stream().anyMatch(method -> {
-            Loops loops = new Loops(method, type -> false, value -> false);
+            Loops loops = new Loops(method, _ -> false, _ -> false);
             Type[] parameters = Type.getArgumentTypes(method.desc);
             boolean ofChunk = method.name.contains("lambda")
                     && parameters.length > 0
@@ -98,7 +98,7 @@ public final class Loops {
     private boolean onlyCounts(NavigableSet<Integer> body) {
         List<Integer> exits = flow.paths().exitsOf(body);
         return exits.size() == 1
-                && flow.inputs(flow.code().get(exits.get(0))).anyMatch(Loops::isStep)
+                && flow.inputs(flow.code().get(exits.getFirst())).anyMatch(Loops::isStep)
                 && in(body).noneMatch(each -> each.getOpcode() == Opcodes.IMUL
                         || (each instanceof MethodInsnNode call && call.desc.contains("/Page")));
     }
@@ -254,7 +254,7 @@ public final class Loops {
     /** Whether a call is only made to fill a variable once, or when a batch is full. */
     boolean isOccasional(AbstractInsnNode call) {
         int start = innermostAround(call).map(NavigableSet::first).orElse(0);
-        return occasional.computeIfAbsent(call, any -> new Guards(flow, call, start).makeOccasional());
+        return occasional.computeIfAbsent(call, _ -> new Guards(flow, call, start).makeOccasional());
     }
 
     /**

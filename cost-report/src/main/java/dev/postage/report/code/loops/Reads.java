@@ -87,13 +87,13 @@ final class Reads {
 
     /** What a test has done at the end of a path with these sites; empty if it needs no advice. */
     Optional<Access> seenAt(List<Site> sites, ReadPath path) {
-        Site last = sites.get(sites.size() - 1);
+        Site last = sites.getLast();
         Optional<Access> known = declared(last.target());
         if (path.kind() == ReadPath.Kind.MOCK || path.kind() == ReadPath.Kind.LOOK_UP) {
             return known.map(access -> refined(access, last, /* innermost= */ true));
         }
         SqlKind statement = SqlKind.of(path.statement());
-        ReadPath.Step step = path.steps().get(path.steps().size() - 1);
+        ReadPath.Step step = path.steps().getLast();
         boolean lazy = last.target().owner().matches(LANGUAGE)
                 || LAZY.matcher(step.looped().isEmpty() ? step.callee() : step.looped())
                         .matches();
@@ -136,7 +136,7 @@ final class Reads {
                 FieldInsnNode field = fields.stream()
                         .filter(each -> !declarations.loadsInBatches(each))
                         .findFirst()
-                        .orElse(fields.get(0));
+                        .orElse(fields.getFirst());
                 return lazy(field, declarations.loadsInBatches(field) ? Answer.NO : Answer.YES, callee);
             }
         }
@@ -146,7 +146,7 @@ final class Reads {
 
     private boolean getsAssociation(FieldInsnNode get) {
         return get.getOpcode() == Opcodes.GETFIELD
-                && associations.computeIfAbsent(get.owner + "." + get.name, any -> declarations.isAssociation(get));
+                && associations.computeIfAbsent(get.owner + "." + get.name, _ -> declarations.isAssociation(get));
     }
 
     private static Access lazy(FieldInsnNode field, Answer certain, String callee) {

@@ -43,7 +43,7 @@ public record AllowedTests(TestCodeUse base, Set<String> kept, Set<String> gone)
                 if (kept.contains(name) || (isAbstract(type) && base.ran(nameOf(type), method.name))) {
                     needed.add(method);
                 } else if (gone.contains(name) || frameworks.isTest(type, method)) {
-                    refused.computeIfAbsent(type, any -> new ArrayList<>()).add(method);
+                    refused.computeIfAbsent(type, _ -> new ArrayList<>()).add(method);
                 }
             }
         }

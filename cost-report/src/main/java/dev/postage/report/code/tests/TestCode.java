@@ -172,7 +172,7 @@ public final class TestCode {
         List<List<AbstractInsnNode>> statements = new ArrayList<>(List.of(new ArrayList<>()));
         boolean independent = true;
         for (AbstractInsnNode instruction : method.instructions) {
-            statements.get(statements.size() - 1).add(instruction);
+            statements.getLast().add(instruction);
             independent &= instruction.getOpcode() < Opcodes.ISTORE || instruction.getOpcode() > Opcodes.ASTORE;
             if (independent && endsStatement(instruction)) {
                 statements.add(new ArrayList<>());
@@ -199,7 +199,7 @@ public final class TestCode {
         statement.forEach(fragment::add);
         // the statements of the superclass's constructor are filed on their own
         fragment.uses.remove(new Member(String.valueOf(type.superName), "<init>"));
-        boolean assignment = !statement.isEmpty() && assigns(statement.get(statement.size() - 1));
+        boolean assignment = !statement.isEmpty() && assigns(statement.getLast());
         List<Member> prepared = statement.stream()
                 .filter(each -> each instanceof FieldInsnNode field
                         && field.owner.equals(type.name)
@@ -235,6 +235,6 @@ public final class TestCode {
     }
 
     private void file(Member member, TestFragment fragment) {
-        fragments.computeIfAbsent(member, key -> new ArrayList<>()).add(fragment);
+        fragments.computeIfAbsent(member, _ -> new ArrayList<>()).add(fragment);
     }
 }

@@ -42,7 +42,7 @@ public record TestCodeUse(
                 .flatMap(type -> type.methods().stream().map(MethodCode::key))
                 .filter(method ->
                         !executed.getOrDefault(method.className(), Set.of()).contains(method.name()))
-                .forEach(method -> idle.computeIfAbsent(method.className(), any -> new TreeSet<>())
+                .forEach(method -> idle.computeIfAbsent(method.className(), _ -> new TreeSet<>())
                         .add(method.name()));
         Map<String, Set<String>> calls = new TreeMap<>();
         modules.stream().map(RewrittenTests::callsByMethod).forEach(calls::putAll);

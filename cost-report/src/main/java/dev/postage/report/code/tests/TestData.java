@@ -76,7 +76,7 @@ public final class TestData {
     }
 
     private static void index(Map<String, Set<String>> index, String name, String path) {
-        index.computeIfAbsent(name, key -> new HashSet<>()).add(path);
+        index.computeIfAbsent(name, _ -> new HashSet<>()).add(path);
         if (name.contains("/")) {
             index(index, name.substring(name.indexOf('/') + 1), path);
         }
@@ -121,7 +121,7 @@ public final class TestData {
         Set<String> words = FeatureFile.wordsOf(expression);
         List<FeatureFile> all = resources.stream()
                 .filter(path -> path.endsWith(FEATURE))
-                .map(path -> features.computeIfAbsent(path, any -> FeatureFile.of(path, content.apply(path))))
+                .map(path -> features.computeIfAbsent(path, _ -> FeatureFile.of(path, content.apply(path))))
                 .toList();
         List<FeatureFile> using = all.stream()
                 .filter(feature -> feature.words().containsAll(words))

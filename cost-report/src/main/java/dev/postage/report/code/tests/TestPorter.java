@@ -79,8 +79,8 @@ public record TestPorter(Edits edits, Set<MethodKey> executed, Function<String, 
                 .filter(key -> key.name().equals(renamed.name()) && shape(key).equals(shape(renamed)))
                 .toList();
         MethodKey target =
-                similar.size() == 1 && edits.had(renamed) && edits.methods().containsKey(similar.get(0))
-                        ? similar.get(0)
+                similar.size() == 1 && edits.had(renamed) && edits.methods().containsKey(similar.getFirst())
+                        ? similar.getFirst()
                         : edits.replacement(renamed).filter(executed::contains).orElse(renamed);
         call.name = target.name();
         call.desc = target.descriptor();

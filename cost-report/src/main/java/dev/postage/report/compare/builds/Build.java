@@ -232,7 +232,7 @@ public final class Build {
         BuildExchange.Facts facts = exchange.facts();
         if (facts.has("outside")) {
             throw new LaunchException(
-                    "the build compiles into " + facts.values("outside").get(0)
+                    "the build compiles into " + facts.values("outside").getFirst()
                             + ", which is outside the repository. Postage builds a copy, whose classes would"
                             + " replace your own there, so it has left that folder alone. Give the build a"
                             + " folder inside the project, for example with a property or profile after '--'");
@@ -307,6 +307,6 @@ public final class Build {
     }
 
     private Optional<BuildTool> namedTool() {
-        return tree.flatMap(any -> BuildTool.named(checkout.resolve(prefix), arguments, cleanup));
+        return tree.flatMap(_ -> BuildTool.named(checkout.resolve(prefix), arguments, cleanup));
     }
 }

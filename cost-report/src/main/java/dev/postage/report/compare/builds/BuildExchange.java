@@ -80,7 +80,7 @@ record BuildExchange(Path folder) {
         }
 
         String value() {
-            return values.get(0);
+            return values.getFirst();
         }
     }
 

@@ -83,7 +83,7 @@ record BuildReader(
 
     private BuiltModule module(Path place, Map<String, Jar> jars) {
         Facts own = facts.about(place);
-        Path target = Path.of(own.values("output").get(0));
+        Path target = Path.of(own.values("output").getFirst());
         BuildFolders folders = new BuildFolders(place, target, BuildLayout.reported(own::paths));
         ModuleClassPaths classPaths = new ModuleClassPaths(
                 own.paths("tests"),
@@ -99,7 +99,7 @@ record BuildReader(
     private static Stream<JavaHome> supportedJdk(Path home) {
         try {
             return Stream.of(JavaHome.choose(Optional.of(home), Map.of()));
-        } catch (LaunchException unsupported) {
+        } catch (LaunchException _) {
             return Stream.empty();
         }
     }

@@ -75,10 +75,10 @@ final class BuildWatcher implements AutoCloseable {
             if (tested.isPresent() && !closed) {
                 HungJvms.stop(exchange, tested.get());
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return;
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the build is moving its files, so the next poll catches up
             return;
         }
@@ -118,7 +118,7 @@ final class BuildWatcher implements AutoCloseable {
     }
 
     private void findReports(File folder) {
-        File[] files = folder.listFiles((parent, name) -> name.startsWith("TEST-") && name.endsWith(".xml"));
+        File[] files = folder.listFiles((_, name) -> name.startsWith("TEST-") && name.endsWith(".xml"));
         for (File file : files == null ? new File[0] : files) {
             reports.putIfAbsent(file, new Report(0, 0));
         }

@@ -67,7 +67,7 @@ record Counterparts(List<Path> selected, List<Path> compiled) {
                 .map(place -> folder.resolve(place).normalize())
                 .filter(place -> !Files.isRegularFile(place) && !Build.isIn(place))
                 .findFirst();
-        missing.ifPresent(place -> remove(PLACE, arguments));
+        missing.ifPresent(_ -> remove(PLACE, arguments));
         return missing.orElse(folder);
     }
 

@@ -51,7 +51,7 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
         return new ExternalTool(
                         folder,
                         BuildTool.variables(exchange, OPTIONS),
-                        command.get(0)
+                        command.getFirst()
                                 + " cannot be started. Put Gradle on the PATH, or add a working gradlew to the project")
                 .run(command, cleanup);
     }

@@ -31,7 +31,7 @@ public final class HungJvms {
         if (!exchange.isSet("mixed")) {
             return;
         }
-        long limit = Long.parseLong(exchange.values("mixed").get(0));
+        long limit = Long.parseLong(exchange.values("mixed").getFirst());
         Instant due = Instant.now().minusSeconds(limit - DUMP_SECONDS);
         for (ProcessHandle jvm : ProcessHandle.current().descendants().toList()) {
             ProcessHandle.Info info = jvm.info();
@@ -60,7 +60,7 @@ public final class HungJvms {
                     .map(String::strip)
                     .filter(line -> line.startsWith("at "))
                     .collect(Collectors.joining("\t"));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }

@@ -167,7 +167,7 @@ public final class InPlaceBuild {
         steps.step(step);
         // progress would be drawn over the build's output
         steps.step("");
-        return new ExternalTool(directory, variables, command.get(0) + " cannot be started. Put it on the PATH")
+        return new ExternalTool(directory, variables, command.getFirst() + " cannot be started. Put it on the PATH")
                 .runOnConsole(command, cleanup);
     }
 }

@@ -94,7 +94,7 @@ final class Leftovers {
                     .mapToLong(time -> ((FileTime) time).toMillis())
                     .max()
                     .orElseThrow();
-        } catch (FileSystemException unreadable) {
+        } catch (FileSystemException _) {
             return 0;
         }
     }

@@ -21,7 +21,7 @@ final class TestJdks {
         for (Fact fact : facts.withKey("java").toList()) {
             Jdk used = new Jdk(Integer.parseInt(fact.value()), fact.values().get(1));
             if (used.version()
-                    > newest.computeIfAbsent(fact.module(), any -> used).version()) {
+                    > newest.computeIfAbsent(fact.module(), _ -> used).version()) {
                 newest.put(fact.module(), used);
                 raised = true;
             }

@@ -80,7 +80,7 @@ public record ClassPathArchive(List<Path> entries) {
         Map<String, List<Path>> sources = new HashMap<>();
         for (Path file : FileTree.files(root, "*")) {
             if (built.stream().noneMatch(file::startsWith)) {
-                sources.computeIfAbsent(String.valueOf(file.getFileName()), any -> new ArrayList<>())
+                sources.computeIfAbsent(String.valueOf(file.getFileName()), _ -> new ArrayList<>())
                         .add(file);
             }
         }
@@ -125,7 +125,7 @@ public record ClassPathArchive(List<Path> entries) {
                 unpack(archive, entry, root, other);
             }
             return true;
-        } catch (IOException unavailable) {
+        } catch (IOException _) {
             for (Path entry : missing) {
                 FileTree.delete(root.resolve(entry));
                 Files.deleteIfExists(root.resolve(entry));
@@ -182,7 +182,7 @@ public record ClassPathArchive(List<Path> entries) {
 
     private static String digest(String name, Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return ResourceDigest.describesBuild(name) ? "" : ResourceDigest.of(in, text -> {});
+            return ResourceDigest.describesBuild(name) ? "" : ResourceDigest.of(in, _ -> {});
         }
     }
 

@@ -55,7 +55,7 @@ record SettingNames(Set<String> variables, Set<String> properties) {
             String text =
                     entry == null ? "" : new String(jar.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
             return DECLARED.matcher(text).results().map(name -> name.group(1)).toList();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // a class path also has folders and native libraries
             return List.of();
         }

@@ -124,7 +124,7 @@ public final class SuiteCache {
                                 .allMatch(module ->
                                         Objects.equals(entry.libraries().get(module), digests.get(module))))
                         .map(Entry::suites));
-        found.ifPresent(any -> log.accept(
+        found.ifPresent(_ -> log.accept(
                 added.contains(key)
                         ? "no file differs from " + commit.name() + ", so the tests ran only once"
                         : "reusing the counts of " + commit.name() + " from the cache"));
@@ -148,7 +148,7 @@ public final class SuiteCache {
                             entry.libraries(),
                             entry.unreached(),
                             entry.pathLength()));
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return Optional.empty();
         }
     }

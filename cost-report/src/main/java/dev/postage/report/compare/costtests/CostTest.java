@@ -13,7 +13,7 @@ import java.util.List;
 record CostTest(List<String> nesting, String method, List<String> siblings) {
 
     String outermostClass() {
-        return nesting.get(0);
+        return nesting.getFirst();
     }
 
     String name() {
@@ -21,7 +21,7 @@ record CostTest(List<String> nesting, String method, List<String> siblings) {
     }
 
     private String className() {
-        return nesting.get(nesting.size() - 1);
+        return nesting.getLast();
     }
 
     /** Whether a scenario is one of its invocations. */

@@ -73,7 +73,7 @@ final class CostTestFinder {
 
     /** @param nesting a top-level class, followed by the nested classes that lead to the one to search */
     private void collect(List<String> nesting) {
-        List<ClassNode> hierarchy = hierarchy(nesting.get(nesting.size() - 1));
+        List<ClassNode> hierarchy = hierarchy(nesting.getLast());
         List<MethodNode> methods = hierarchy.stream()
                 .flatMap(type -> type.methods.stream())
                 .filter(method -> (method.access & NO_TEST) == 0)

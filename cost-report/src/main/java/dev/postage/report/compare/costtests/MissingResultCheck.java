@@ -33,7 +33,7 @@ record MissingResultCheck(List<Result> results, List<Outcome> outcomes, Optional
             return Optional.of(fails(failures.stream()
                     .filter(failure -> !failure.message().contains(test.name()))
                     .findFirst()
-                    .orElse(failures.get(0))));
+                    .orElse(failures.getFirst())));
         }
         if (!own.isEmpty()) {
             return Optional.empty();
@@ -47,7 +47,7 @@ record MissingResultCheck(List<Result> results, List<Outcome> outcomes, Optional
             return Optional.of("it passed, but left no result. Check that the build neither sets postage.cost itself"
                     + " nor changes the working directory of tests");
         }
-        return breakdown.filter(why -> skipped(test).isEmpty()).map(why -> "it did not run: " + why);
+        return breakdown.filter(_ -> skipped(test).isEmpty()).map(why -> "it did not run: " + why);
     }
 
     /** Says that a test was skipped; empty if it has a result or has failed. */

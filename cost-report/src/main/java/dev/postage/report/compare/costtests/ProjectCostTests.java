@@ -124,15 +124,15 @@ public final class ProjectCostTests {
                 Result result = ReportDocument.read(Files.readString(file)).result();
                 if (result.scenarios().size() == 1) {
                     results.put(
-                            result.scenarios().get(0).name(),
+                            result.scenarios().getFirst().name(),
                             Draft.of(result).against(before).finish());
                 }
             }
             for (Path file : FileTree.files(folder, "*.failed")) {
                 List<String> lines = Files.readString(file).strip().lines().toList();
-                if (lines.size() > 1 && lines.get(lines.size() - 1).startsWith(TEST_NAME)) {
-                    String name = lines.get(lines.size() - 1).substring(TEST_NAME.length());
-                    results.put(name, report(new Failed(name, log.hideIn(lines.get(0)))));
+                if (lines.size() > 1 && lines.getLast().startsWith(TEST_NAME)) {
+                    String name = lines.getLast().substring(TEST_NAME.length());
+                    results.put(name, report(new Failed(name, log.hideIn(lines.getFirst()))));
                 }
             }
         }

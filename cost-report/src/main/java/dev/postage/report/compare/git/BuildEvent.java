@@ -70,7 +70,7 @@ public final class BuildEvent {
     private static JsonNode payload(String file) {
         try {
             return file.isEmpty() ? MissingNode.getInstance() : new JsonMapper().readTree(new File(file));
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             // a container may get the variables without the file, and they name the target too
             return MissingNode.getInstance();
         }

@@ -68,7 +68,7 @@ public final class History {
         }
         Optional<String> first = repository.commit("HEAD^1");
         Optional<String> last = repository.commit(request.headHash().get());
-        return last.equals(second) ? first : second.filter(any -> last.equals(first));
+        return last.equals(second) ? first : second.filter(_ -> last.equals(first));
     }
 
     /** No branch can stand in for these commits, because it may belong to a fork. */
@@ -79,7 +79,7 @@ public final class History {
                 return new MergeBase(request.target(), base.hash(), base.isTip());
             }
         }
-        String hash = hashes.get(0);
+        String hash = hashes.getFirst();
         throw new LaunchException("this clone lacks " + hash + ", which the build server names as the base. Fetch it"
                 + " with: " + fetchCommand(hash));
     }
@@ -159,7 +159,7 @@ public final class History {
             if (!remoteCopies(name).isEmpty()) {
                 return name;
             }
-            repository.commit("refs/heads/" + name).ifPresent(any -> local.add(name));
+            repository.commit("refs/heads/" + name).ifPresent(_ -> local.add(name));
         }
         if (local.isEmpty()) {
             throw new LaunchException("cannot tell which branch is the default. Name one, as in 'postage compare"
@@ -168,7 +168,7 @@ public final class History {
                             ? ""
                             : ". Fetch all branches with: " + repository.fetchCommand()));
         }
-        return local.get(0);
+        return local.getFirst();
     }
 
     /** Only branches have copies: {@code origin/HEAD~} is unrelated to {@code HEAD~}. */

@@ -95,7 +95,7 @@ public record IncludedFiles(Path root, Set<Path> paths) {
     /** Files are often ignored because they hold credentials. */
     public void addTo(Secrets secrets) throws IOException {
         for (Path path : paths) {
-            for (Path file : FileTree.entries(root.resolve(path).toRealPath(), each -> true)) {
+            for (Path file : FileTree.entries(root.resolve(path).toRealPath(), _ -> true)) {
                 if (Files.isRegularFile(file) && Files.size(file) <= MAX_SETTINGS_BYTES) {
                     secrets.addCredentials(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
                 }

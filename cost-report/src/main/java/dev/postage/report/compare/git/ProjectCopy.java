@@ -81,11 +81,11 @@ public record ProjectCopy(Path root, IncludedFiles included) {
             if (glob.matches("([^\\[]|\\[[^]/]+])*") && glob.matches(".*[*?\\[].*")) {
                 String pattern = glob.replaceAll("[{}]", "\\\\$0").replaceAll("[*]+", "**");
                 PathMatcher matcher = folder.getFileSystem().getPathMatcher("glob:" + pattern);
-                FileTree.entries(folder, path -> true).stream()
+                FileTree.entries(folder, _ -> true).stream()
                         .filter(path -> matcher.matches(folder.relativize(path)))
                         .forEach(found::add);
             } else if (!glob.equals("..")) {
-                found.addAll(FileTree.entries(folder.resolve(glob), path -> true));
+                found.addAll(FileTree.entries(folder.resolve(glob), _ -> true));
             }
         }
         found.removeIf(path -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS));

@@ -126,7 +126,7 @@ record SourceRepository(Path directory, Path common, Cleanup cleanup) {
     /** The command that fetches all history. A shallow clone usually tracks a single branch, so it asks for all. */
     String fetchCommand(String... gitOptions) throws LaunchException, InterruptedException {
         List<String> remotes = mainRemotes();
-        String remote = remotes.isEmpty() || remotes.contains("origin") ? "origin" : remotes.get(0);
+        String remote = remotes.isEmpty() || remotes.contains("origin") ? "origin" : remotes.getFirst();
         List<String> words = new ArrayList<>(List.of("git"));
         words.addAll(List.of(gitOptions));
         words.addAll(isShallow() ? List.of("fetch", "--unshallow") : List.of("fetch"));

@@ -28,7 +28,7 @@ record TrustedOwners(Path folder) {
             return Stream.of(top, entry, directory, namedIn(directory.resolve("commondir"), directory))
                     .flatMap(part -> Stream.concat(owner(part), owner(part, LinkOption.NOFOLLOW_LINKS)))
                     .allMatch(trusted::contains);
-        } catch (IOException | InvalidPathException unknown) {
+        } catch (IOException | InvalidPathException _) {
             return false;
         }
     }
@@ -43,7 +43,7 @@ record TrustedOwners(Path folder) {
     private static Stream<UserPrincipal> owner(Path path, LinkOption... options) {
         try {
             return Stream.of(Files.getOwner(path, options));
-        } catch (IOException missing) {
+        } catch (IOException _) {
             return Stream.empty();
         }
     }
@@ -53,7 +53,7 @@ record TrustedOwners(Path folder) {
             return Stream.of(folder.getFileSystem()
                     .getUserPrincipalLookupService()
                     .lookupPrincipalByName(System.getProperty("user.name")));
-        } catch (IOException nameless) {
+        } catch (IOException _) {
             return Stream.empty();
         }
     }

@@ -85,7 +85,7 @@ public final class MethodComparison {
             return List.of();
         }
         return result(
-                modules.get(0).folder(),
+                modules.getFirst().folder(),
                 modules.stream()
                         .flatMap(module -> module.folders().layout().classFolders().stream())
                         .toList(),
@@ -112,7 +112,7 @@ public final class MethodComparison {
                 Stream<Waste> advice = builder.waste(method, search, inScenarios, repeats)
                         .filter(waste -> noAdvice.stream().noneMatch(waste::isAt));
                 Optional<String> source =
-                        digests.computeIfAbsent(method.key().className(), any -> digest(method.change(), sources));
+                        digests.computeIfAbsent(method.key().className(), _ -> digest(method.change(), sources));
                 rows.put(method.key(), builder.build(method, advice, source));
             }
         }
@@ -142,7 +142,7 @@ public final class MethodComparison {
         if (method.costs().isEmpty()) {
             return -1;
         }
-        ChangedMethod.Compared cost = method.costs().get(0);
+        ChangedMethod.Compared cost = method.costs().getFirst();
         double now = (double) cost.after().instructions();
         double old =
                 (double) cost.before().map(ChangedMethod.Totals::instructions).orElse(0L);

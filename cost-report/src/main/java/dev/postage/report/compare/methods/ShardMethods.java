@@ -52,7 +52,7 @@ public final class ShardMethods {
                         LinkedHashMap::new,
                         Collectors.mapping(ShardResult.Method::row, Collectors.toList())));
         return MethodComparison.ranked(rows.keySet().stream().map(key -> {
-            ChangedMethod first = rows.get(key).get(0);
+            ChangedMethod first = rows.get(key).getFirst();
             Map<Integer, Boolean> lines = first.lines().stream()
                     .collect(Collectors.toMap(
                             ChangedMethod.Line::line, ChangedMethod.Line::changed, Boolean::logicalOr));
@@ -68,7 +68,7 @@ public final class ShardMethods {
                 for (ShardResult.Sum sum : method.sums()) {
                     MethodWorkload work = workloads.computeIfAbsent(
                             sum.workload(),
-                            name -> new MethodWorkload(
+                            _ -> new MethodWorkload(
                                     sum.workload(),
                                     new HashMap<>(),
                                     new HashMap<>(),

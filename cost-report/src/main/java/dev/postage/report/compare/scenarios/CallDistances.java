@@ -29,8 +29,8 @@ final class CallDistances {
                 .toList();
         classes = ClassIndex.of(files.stream());
         for (ClassFile file : files) {
-            for (ClassFile.Call call : file.callsOf(any -> true)) {
-                callers.computeIfAbsent(call.callee(), any -> new HashSet<>()).add(call.caller());
+            for (ClassFile.Call call : file.callsOf(_ -> true)) {
+                callers.computeIfAbsent(call.callee(), _ -> new HashSet<>()).add(call.caller());
             }
         }
         Map<MethodKey, Integer> found = new HashMap<>();

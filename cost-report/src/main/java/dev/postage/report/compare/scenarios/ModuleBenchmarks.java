@@ -63,7 +63,7 @@ public record ModuleBenchmarks(
             return ProjectScenarios.existIn(module)
                     && ProjectScenarios.configuration(module).scenarios().stream()
                             .anyMatch(scenario -> BenchmarkCase.isOne(scenario.plan()));
-        } catch (ConfigurationException e) {
+        } catch (ConfigurationException _) {
             // the tests get their verdict first, and the scenarios then report this
             return false;
         }

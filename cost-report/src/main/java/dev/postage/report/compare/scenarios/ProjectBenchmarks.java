@@ -139,7 +139,7 @@ public record ProjectBenchmarks(
                 methods.edits().changes().stream().map(CodeChange::key).toList());
         List<ConfiguredScenario> ordered = BenchmarkOrder.of(cases, distances::from);
         int nearest =
-                distances.from(ordered.get(0).plan().rules().inside().get(0)).orElse(Integer.MAX_VALUE);
+                distances.from(ordered.getFirst().plan().rules().inside().getFirst()).orElse(Integer.MAX_VALUE);
         return new Candidates(module, before, after, ordered, nearest);
     }
 

@@ -65,7 +65,7 @@ public record ProjectScenarios(
         for (BuiltModule module : checkout.build(now)) {
             Side after = later.get(module.name());
             if (after != null && !after.cases().isEmpty()) {
-                Side before = earlier.getOrDefault(module.name(), after.where(scenario -> false));
+                Side before = earlier.getOrDefault(module.name(), after.where(_ -> false));
                 SideMeter onJdk = meter.onNewest(checkout.jdks(module.name()), findings::warn);
                 String label = findings.unusedLabel(module.label("scenarios"), "postage.yaml");
                 Rounds rounds = Rounds.single(verdicts -> findings.add(label, verdicts));

@@ -41,9 +41,9 @@ public record BenchmarkComparison(SideMeter meter, Side before, Side after, Cons
         noteGroups();
         List<String> names = countable.selection().names();
         Side shared = before.where(old -> names.contains(old.name()));
-        ScenarioPlan any = after.cases().get(0).plan();
+        ScenarioPlan any = after.cases().getFirst().plan();
         RunSeries series = SideMeter.quickestSeries(any, meter.messages().deliveries());
-        TwoSides sides = new TwoSides(meter, side -> series, shared, countable, limits);
+        TwoSides sides = new TwoSides(meter, _ -> series, shared, countable, limits);
         TwoSides.Reports reports = sides.compare(packages, rounds);
         if (table.isPresent()) {
             reports = sides.tabulate(reports, table.get());

@@ -172,7 +172,7 @@ public final class Findings {
     /** Adds verdicts that rest on counts alone to a report, until {@link #put} replaces it. */
     public void add(String label, List<Judged> counted) {
         if (!counted.isEmpty()) {
-            List<ScenarioResult> all = unexplained.computeIfAbsent(label, any -> new ArrayList<>());
+            List<ScenarioResult> all = unexplained.computeIfAbsent(label, _ -> new ArrayList<>());
             all.addAll(counted);
             reports.put(label, of(all));
             verdicts.counted(of(List.copyOf(counted)).finish());

@@ -42,7 +42,7 @@ public record Side(String name, Configuration configuration, List<ConfiguredScen
     }
 
     ConfiguredScenario caseOf(Cost cost) {
-        return producing(List.of(cost)).cases.get(0);
+        return producing(List.of(cost)).cases.getFirst();
     }
 
     /** The limits that the configuration sets for a cost. */

@@ -67,7 +67,7 @@ public record SideMeter(Session session, RunSeries series, MessageCount messages
         try (Engine engine = session.engine(new PrintStream(printed, true, StandardCharsets.UTF_8))) {
             return session.report(engine, Request.unjudged(plan, runs), messages, printed::reset)
                     .results()
-                    .get(0);
+                    .getFirst();
         }
     }
 

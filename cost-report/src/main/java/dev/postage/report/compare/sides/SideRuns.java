@@ -84,7 +84,7 @@ final class SideRuns {
             return counted;
         }
         Map<String, ScenarioResult> results = new LinkedHashMap<>();
-        Stream.of(counted, count(side, tooLong::contains, name -> false))
+        Stream.of(counted, count(side, tooLong::contains, _ -> false))
                 .flatMap(report -> report.results().stream())
                 .forEach(result -> results.put(result.scenario(), result));
         return new Report(List.copyOf(results.values()), false);
@@ -105,7 +105,7 @@ final class SideRuns {
     /** Activates a side and measures all its cases, with these runs and a change to each plan. */
     Report measure(Side side, RunSeries runs, UnaryOperator<ScenarioPlan> change)
             throws LaunchException, IOException, InterruptedException {
-        return measure(side, runs, change, name -> false);
+        return measure(side, runs, change, _ -> false);
     }
 
     private Report measure(Side side, RunSeries runs, UnaryOperator<ScenarioPlan> change, Predicate<String> excused)
@@ -115,7 +115,7 @@ final class SideRuns {
             return new Report(List.of(), false);
         }
         // a benchmark gets further JVMs only if its verdict is open, so the engine has to know its limits
-        boolean gated = BenchmarkCase.isOne(side.cases().get(0).plan());
+        boolean gated = BenchmarkCase.isOne(side.cases().getFirst().plan());
         Function<ConfiguredScenario, PlannedScenario> planner = each -> new PlannedScenario(
                 each.scenario(), change.apply(plan(each)), gated ? each.limits() : List.of(), List.of());
         meter.session().step("measuring " + (gated ? "the benchmarks of " : "") + side.name());

@@ -100,7 +100,7 @@ public final class TwoSides {
 
     private Reports count(Predicate<String> names, Rounds rounds)
             throws LaunchException, IOException, InterruptedException {
-        Report old = runs.count(before, names, name -> true);
+        Report old = runs.count(before, names, _ -> true);
         earlier.putAll(costs(old));
         Report now;
         try {
@@ -141,7 +141,7 @@ public final class TwoSides {
     public Reports tabulate(Reports reports, ScenarioMethods table)
             throws LaunchException, IOException, InterruptedException {
         Function<Judged, Optional<Cost>> sameWork = judged -> earlier(judged.scenario())
-                .filter(old ->
+                .filter(_ ->
                         judged.comparable().isPresent() && !table.edited().contains(judged.scenario()))
                 .filter(old -> workOf(before, old).equals(workOf(after, judged.cost())));
         Predicate<Judged> lacksLines = judged -> series.apply(after).lines() != LineRun.ALWAYS

@@ -36,7 +36,7 @@ record BackgroundCosts(Edits edits) {
         // whether a timer fires at all is chance
         before.keySet().retainAll(all.keySet());
         after.keySet().retainAll(before.keySet());
-        before.replaceAll((method, cost) -> cost.byTurns(cost));
+        before.replaceAll((_, cost) -> cost.byTurns(cost));
         return new MethodWorkload(MethodWorkload.BACKGROUND, before, after, all);
     }
 

@@ -85,7 +85,7 @@ final class Experiment {
         String name = module.module();
         return oldTests.computeIfAbsent(
                 name,
-                any -> name.equals(module.origin()) && before.baselines().containsKey(name)
+                _ -> name.equals(module.origin()) && before.baselines().containsKey(name)
                         ? OldTests.of(name, module.judge().base(), before, first)
                         : Optional.empty());
     }

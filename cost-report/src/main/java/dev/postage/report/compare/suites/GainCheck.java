@@ -68,7 +68,7 @@ record GainCheck(SuiteComparison comparison, Experiment experiment, List<ModuleV
                 }
             }
             return Collections.unmodifiableSet(repeated);
-        } catch (LaunchException | IOException e) {
+        } catch (LaunchException | IOException _) {
             // no verdict depends on a gain, and the report marks it as unconfirmed
             return Set.of();
         }

@@ -59,7 +59,7 @@ record HotComparison(SuiteComparison comparison, Experiment experiment) {
         questions.forEach(question -> question.samples()
                 .forEach((place, sample) -> addedPs.merge(place.method(), sample.addedPs(), Long::sum)));
         if (comparison.terms().inShard()) {
-            addedPs.replaceAll((method, own) -> 0L);
+            addedPs.replaceAll((_, _) -> 0L);
         }
         return questions.stream().map(question -> question.traded(addedPs)).toList();
     }

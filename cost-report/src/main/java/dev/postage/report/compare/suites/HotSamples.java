@@ -54,7 +54,7 @@ record HotSamples(SuiteComparison comparison, ModuleVerdict first, Set<String> p
 
     /** The samples of a second run. */
     Map<Place, JudgedSample> in(Recount.Answer answer) throws IOException, LimitException {
-        Map<Place, JudgedSample> found = inRows(judged(answer.earlier(), answer.later()), any -> true);
+        Map<Place, JudgedSample> found = inRows(judged(answer.earlier(), answer.later()), _ -> true);
         if (answer.whole()) {
             found.putAll(inBackground(SavedMethodCosts.of(Map.of(first.origin(), answer.earlier())), answer.later()));
         }
@@ -131,7 +131,7 @@ record HotSamples(SuiteComparison comparison, ModuleVerdict first, Set<String> p
     /** Comparing the code takes a while, and most runs have no growth to explain. */
     private static Supplier<SuiteChanges> changesIn(ModuleVerdict run) {
         Map<String, SuiteChanges> once = new HashMap<>();
-        return () -> once.computeIfAbsent(run.module(), any -> run.changes());
+        return () -> once.computeIfAbsent(run.module(), _ -> run.changes());
     }
 
     private Map<MethodKey, MethodCost> costsIn(TestCost row) {

@@ -94,7 +94,7 @@ record HotSummary(SuiteComparison comparison, List<HotQuestion> answered, List<H
                         new HotMethod.Reach(
                                 List.copyOf(affected),
                                 List.copyOf(checked),
-                                namesOf(changes, any -> true),
+                                namesOf(changes, _ -> true),
                                 namesOf(
                                         changes,
                                         edited -> own.stream()

@@ -82,7 +82,7 @@ public final class InPlaceCount {
         verdict.require("");
         if (!obstacles.isEmpty()) {
             notes.accept("The tests were counted in a copy, which takes a further build. The agent could not count all"
-                    + " of them in place, because " + obstacles.get(0) + ".");
+                    + " of them in place, because " + obstacles.getFirst() + ".");
             return Optional.empty();
         }
         return Optional.of(copy.count(joinedRuns(), plain, inShard));
@@ -107,7 +107,7 @@ public final class InPlaceCount {
     }
 
     private State tryAgent() throws LaunchException, IOException, InterruptedException {
-        AgentTrial trial = new AgentTrial(copy, attempts.get(attempts.size() - 1));
+        AgentTrial trial = new AgentTrial(copy, attempts.getLast());
         AgentTrial.Cause cause = trial.run();
         if (cause == AgentTrial.Cause.AGENT) {
             return State.AGENT_AT_FAULT;
@@ -122,7 +122,7 @@ public final class InPlaceCount {
     private State buildAgain() throws LaunchException, IOException, InterruptedException {
         boolean counts = attempts.size() < MAX_COUNTED_RUNS;
         if (!counts) {
-            obstacles.add(0, "the tests of several modules fail with it");
+            obstacles.addFirst("the tests of several modules fail with it");
         }
         Attempt attempt = own.run(counts ? agent() : Optional.empty()).orElseThrow();
         plain = Optional.of(attempt.result());
@@ -140,7 +140,7 @@ public final class InPlaceCount {
     }
 
     private BuildResult joinedRuns() throws IOException {
-        BuildResult joined = attempts.get(0).result();
+        BuildResult joined = attempts.getFirst().result();
         for (Attempt later : attempts.subList(1, attempts.size())) {
             joined = joined.continuedBy(later.result());
         }

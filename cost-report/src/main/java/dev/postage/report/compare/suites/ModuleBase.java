@@ -75,7 +75,7 @@ record ModuleBase(
         Map<String, String> moves = new HashMap<>();
         byPlace(gone.stream()).forEach((place, rows) -> {
             if (rows.size() == 1 && namesakes.getOrDefault(place, List.of()).size() == 1) {
-                moves.put(rows.get(0), namesakes.get(place).get(0));
+                moves.put(rows.getFirst(), namesakes.get(place).getFirst());
             }
         });
         gone.removeAll(moves.keySet());

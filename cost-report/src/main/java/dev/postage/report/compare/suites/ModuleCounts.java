@@ -28,7 +28,7 @@ final class ModuleCounts {
             return Files.isDirectory(folder)
                     ? Optional.of(SuiteReader.read(folder, List.of("."), build))
                     : Optional.empty();
-        } catch (NoTestsException e) {
+        } catch (NoTestsException _) {
             return Optional.empty();
         }
     }
@@ -82,7 +82,7 @@ final class ModuleCounts {
         }
         SuiteCost.methodCosts(rows)
                 .forEach((method, cost) ->
-                        executed.computeIfPresent(method, (key, outside) -> outside + cost.instructions()));
+                        executed.computeIfPresent(method, (_, outside) -> outside + cost.instructions()));
         return new ProjectCode(code.methods(), executed, code.otherThreads(), code.files());
     }
 }

@@ -44,7 +44,7 @@ record ModuleJudge(SuiteCost suite, ModuleBase base, BaseCommit commit, List<Str
         if (suite.tests().stream().noneMatch(commit.inlined()::areInTestCodeOf)) {
             return this;
         }
-        JudgedSuite whole = withScaffoldingIn(row -> true).judge(new Rerun.NotTried());
+        JudgedSuite whole = withScaffoldingIn(_ -> true).judge(new Rerun.NotTried());
         Set<MethodKey> grown = whole.tests().stream()
                 .filter(row -> !row.grown().isEmpty()
                         || row.editedGrowth().isPresent()

@@ -70,7 +70,7 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
         }
         BackgroundSuspects suspects = answers.background();
         MethodWorkload compared = suspects.applyTo(onOtherThreads);
-        verdicts.replaceAll((module, verdict) ->
+        verdicts.replaceAll((_, verdict) ->
                 verdict.withBackground(background.compared(verdict.cost().code(), compared)));
         noteUnsettled(answers, suspects).ifPresent(findings::warn);
         noteOldVersions(old, verdicts, findings);

@@ -134,14 +134,14 @@ final class Reconciliation {
     private boolean hasFailedAttempt(ReportedTest test) {
         List<TestCost> own = rows.getOrDefault(Key.of(test), List.of());
         if (!outcomes.retried().contains(test)
-                && (own.size() != 1 || !own.get(0).isFailing())) {
+                && (own.size() != 1 || !own.getFirst().isFailing())) {
             return false;
         }
         long expected = reported.get(Key.of(test)).size();
         long runs = own.stream().mapToLong(row -> row.allRuns().runs()).sum();
         return outcomes.retried().contains(test)
                 ? runs > expected
-                : runs - own.get(0).runs().thrown() == expected;
+                : runs - own.getFirst().runs().thrown() == expected;
     }
 
     private Stream<ReportedTest> passed() {

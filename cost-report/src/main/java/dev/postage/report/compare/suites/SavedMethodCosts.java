@@ -58,13 +58,13 @@ public record SavedMethodCosts(
     static SavedMethodCosts of(Map<String, SuiteCost> suites, List<MethodKey> known) {
         List<MethodKey> methods = new ArrayList<>(known);
         Map<MethodName, Integer> indexes = new HashMap<>();
-        ToIntFunction<InclusiveCost> index = cost -> indexes.computeIfAbsent(cost.method(), any -> {
+        ToIntFunction<InclusiveCost> index = cost -> indexes.computeIfAbsent(cost.method(), _ -> {
             methods.add(MethodCost.keyOf(cost));
             return methods.size() - 1;
         });
         Map<String, Map<String, String>> rows = new TreeMap<>();
         suites.forEach((module, suite) -> suite.tests()
-                .forEach(row -> rows.computeIfAbsent(module, any -> new TreeMap<>())
+                .forEach(row -> rows.computeIfAbsent(module, _ -> new TreeMap<>())
                         .put(BaseCommit.nameOf(row), text(row, index))));
         Map<String, String> background = new TreeMap<>();
         suites.forEach((module, suite) ->

@@ -59,7 +59,7 @@ public record SavedSuites(
             if (suite.isComplete()) {
                 baselines.put(module, SuiteBaseline.of(suite));
             } else {
-                String reason = suite.problems().whyIncomplete().get(0).replaceFirst("\\.$", "");
+                String reason = suite.problems().whyIncomplete().getFirst().replaceFirst("\\.$", "");
                 troubles.put(module, new Trouble(Trouble.Kind.OTHER, "has incomplete counts: " + reason));
             }
         });
@@ -77,7 +77,7 @@ public record SavedSuites(
         Map<String, SavedSuite> all = new TreeMap<>(baselines);
         now.suites().forEach((module, suite) -> {
             if (!troubles.containsKey(module) && suite.isComplete()) {
-                all.computeIfAbsent(module, name -> SuiteBaseline.of(suite.withTests(List.of())));
+                all.computeIfAbsent(module, _ -> SuiteBaseline.of(suite.withTests(List.of())));
             }
         });
         return new SavedSuites(all, troubles, tests, classes, methodCosts, notes);

@@ -159,7 +159,7 @@ public record SuiteComparison(
                 new UnreliableRows(
                         then,
                         then.or(among(now.tests().unfinished(), module))
-                                .or(row -> before.troubles().containsKey(module)),
+                                .or(_ -> before.troubles().containsKey(module)),
                         row -> now.tests().statuses().get(new ReportedTest(module, row.className(), row.name()))
                                 == TestStatus.UNEQUAL_DATA),
                 edits().methods(),

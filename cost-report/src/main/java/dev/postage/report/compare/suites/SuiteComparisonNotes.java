@@ -39,7 +39,7 @@ public record SuiteComparisonNotes(
                         tests(
                                         "Failed with the agent but passed without it, so the full cost was NOT CHECKED",
                                         cutShort.stream())
-                                .map(sentence -> sentence + reason(cutShort.get(0))))
+                                .map(sentence -> sentence + reason(cutShort.getFirst())))
                 .flatMap(Optional::stream)
                 .forEach(text -> notes.add(Note.warning(text)));
         if (needsTroubleshooting()) {
@@ -142,7 +142,7 @@ public record SuiteComparisonNotes(
         if (failing.isEmpty()) {
             return Optional.empty();
         }
-        ReportedTest first = failing.get(0);
+        ReportedTest first = failing.getFirst();
         String hint =
                 MISSING_FILE.matcher(failures().get(first)).find() ? ". If Git ignores that file, add --include." : "";
         return notChecked(failing, " on both sides: " + message(first) + hint);

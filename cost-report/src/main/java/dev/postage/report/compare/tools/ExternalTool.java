@@ -82,7 +82,7 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
                             ? text
                             : Secrets.inEnvironment(System.getenv(), directory).hideCredentialsIn(text));
         } catch (IOException e) {
-            throw new LaunchException(builder.command().get(0) + " ended unexpectedly: " + e.getMessage());
+            throw new LaunchException(builder.command().getFirst() + " ended unexpectedly: " + e.getMessage());
         } finally {
             if (!hasDaemon) {
                 held.close();
@@ -110,7 +110,7 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
         builder.environment().putAll(variables);
         try {
             return builder.start();
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw new LaunchException(missing);
         }
     }

@@ -74,7 +74,7 @@ public final class FileTree {
         }
         try (Stream<Path> children = Files.list(path)) {
             return children.filter(filter).limit(most).sorted().toList();
-        } catch (IOException | UncheckedIOException unreadable) {
+        } catch (IOException | UncheckedIOException _) {
             // such as the volume of a database
             return List.of();
         }

@@ -74,7 +74,7 @@ public final class Benchmarks {
             Scenario scenario = Scenario.of(plan.name(), expectation);
             scenarios.add(new ConfiguredScenario(scenario, plan, List.of(), true, Optional.empty(), List.of()));
         }
-        Path file = cases.get(0).program().directory().resolve("postage.yaml");
+        Path file = cases.getFirst().program().directory().resolve("postage.yaml");
         RunDefaults defaults = new RunDefaults(MESSAGES, timeLimit, Optional.empty());
         return ScenarioSelection.all(
                 new Configuration(file, defaults, Owners.standard(), BrokerPrograms.NONE, scenarios));

@@ -91,8 +91,8 @@ public final class CallGrowth {
     private String description(int site, List<Integer> below) {
         String action = site(site).action;
         boolean reachesNewCode = divergences.earlierRuns(site) <= 0;
-        if (!below.isEmpty() && site(below.get(0)).direct) {
-            int callee = below.get(0);
+        if (!below.isEmpty() && site(below.getFirst()).direct) {
+            int callee = below.getFirst();
             // the implementation says more than the interface
             action = action.endsWith("." + site(callee).code.place().method()) ? name(callee) : action;
             reachesNewCode |= divergences.isAlike(site) && !divergences.isInSharedMethod(callee);

@@ -112,7 +112,7 @@ public final class LineCollector {
     private Sums line(MethodKey method, SourceSite site) {
         LineCost place = LineCost.at(method.className(), method.name(), site.file(), site.line());
         MethodKey whole = new MethodKey(method.className(), method.name(), SourceSite.removeFrom(method.descriptor()));
-        return lines.computeIfAbsent(place, absent -> new Sums(whole, site.digest()));
+        return lines.computeIfAbsent(place, _ -> new Sums(whole, site.digest()));
     }
 
     private List<MeasuredLine> lines() {

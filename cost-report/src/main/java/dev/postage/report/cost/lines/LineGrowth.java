@@ -42,7 +42,7 @@ public final class LineGrowth {
             line.now()
                     .callees()
                     .keySet()
-                    .forEach(callee -> callers.computeIfAbsent(callee, absent -> new ArrayList<>())
+                    .forEach(callee -> callers.computeIfAbsent(callee, _ -> new ArrayList<>())
                             .add(line));
         }
     }
@@ -64,7 +64,7 @@ public final class LineGrowth {
             if (weight.applyAsDouble(growth.counts()) > 0) {
                 Cause cause = causes.newStepBefore(line, weight)
                         .orElseGet(() -> causes.causeOf(line, growth.counts().instructions()));
-                byCause.computeIfAbsent(cause.line.now().place(), absent -> new ArrayList<>())
+                byCause.computeIfAbsent(cause.line.now().place(), _ -> new ArrayList<>())
                         .add(new Share(line, growth, cause));
             }
         }
@@ -124,7 +124,7 @@ public final class LineGrowth {
         Set<MethodKey> visited = new HashSet<>();
         while (cause.line.runsMoreOften() && !isEdited(cause.line) && visited.add(cause.line.method())) {
             boolean calledMoreOften = isCalledMoreOften(cause.line.method());
-            Optional<Cause> caller = callerOf(cause.line.method(), instructions).filter(any -> calledMoreOften);
+            Optional<Cause> caller = callerOf(cause.line.method(), instructions).filter(_ -> calledMoreOften);
             if (caller.isEmpty()) {
                 return editsAbove(cause.line)
                         .findFirst()

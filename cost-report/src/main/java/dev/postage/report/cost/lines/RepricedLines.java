@@ -24,7 +24,7 @@ public record RepricedLines(List<RecordedLine> lines, Counts growth, Counts repl
         IdentityHashMap<RecordedLine, RecordedLine> unchanged = new IdentityHashMap<>();
         for (LineMatcher.Match match : LineMatcher.match(now, before)) {
             match.before()
-                    .filter(line -> !match.changed())
+                    .filter(_ -> !match.changed())
                     .ifPresent(line ->
                             unchanged.put(line, repriced(line, match.now().recorded())));
         }
@@ -40,7 +40,7 @@ public record RepricedLines(List<RecordedLine> lines, Counts growth, Counts repl
     private static RecordedLine repriced(RecordedLine before, RecordedLine now) {
         double runs = (double) before.instructions() / now.instructions();
         SortedMap<String, Counts> actions = new TreeMap<>(now.actions());
-        actions.replaceAll((action, cost) -> cost.map(value -> Math.round(runs * value)));
+        actions.replaceAll((_, cost) -> cost.map(value -> Math.round(runs * value)));
         return new RecordedLine(before.method(), before.digest(), before.instructions(), actions);
     }
 

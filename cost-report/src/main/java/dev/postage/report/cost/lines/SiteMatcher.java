@@ -89,7 +89,7 @@ final class SiteMatcher {
                         site = side.sites.get(site).caller, depth++) {
                     key = key * MULTIPLIER + own[site];
                 }
-                groups.computeIfAbsent(key, absent -> new ArrayList<>()).add(i);
+                groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(i);
             }
         }
         return groups;

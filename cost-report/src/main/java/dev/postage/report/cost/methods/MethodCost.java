@@ -146,7 +146,7 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
             blocks += raw.blocks();
             raw.events().forEach(add);
         }
-        return of(new InclusiveCost(records.get(0).method(), entries, instructions, blocks, events));
+        return of(new InclusiveCost(records.getFirst().method(), entries, instructions, blocks, events));
     }
 
     /** The stable key of the method that such a record belongs to. */

@@ -38,7 +38,7 @@ public final class TreeMethods {
         if (mayBeCutOff(tree.calls())) {
             return Optional.empty();
         }
-        List<Counts> inclusive = tree.map((method, self) -> new Counts(
+        List<Counts> inclusive = tree.map((_, self) -> new Counts(
                         self.instructions(),
                         self.blocks(),
                         0,
@@ -56,7 +56,7 @@ public final class TreeMethods {
             }
             MethodKey owner = owner(call.method(), site.isPresent());
             MethodKey key = SourceNames.stable(owner);
-            MethodCost sum = costs.computeIfAbsent(key, any -> new MethodCost(Counts.ZERO, new HashMap<>()));
+            MethodCost sum = costs.computeIfAbsent(key, _ -> new MethodCost(Counts.ZERO, new HashMap<>()));
             if (counted.getOrDefault(key, 0) <= i) {
                 counted.put(key, ends[i]);
                 long deferred = owner.name().equals(call.method().name()) ? 0 : entries;

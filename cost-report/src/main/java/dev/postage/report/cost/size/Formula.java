@@ -50,7 +50,7 @@ public record Formula(List<Term> terms) {
 
     /** The term that grows fastest. */
     public Term leading() {
-        return terms.get(terms.size() - 1);
+        return terms.getLast();
     }
 
     /** The cost per message at a size of at least 1. It is never negative, and may exceed 64 bits. */

@@ -37,7 +37,7 @@ record Sources(Classifier classifier, Shape shape, SizeMetric metric) {
         }
         Map<Site, Double> sites = coefficients(measured);
         Map<LineCost, Double> lines = new LinkedHashMap<>();
-        for (MeasuredLine line : measured.get(measured.size() - 1).lines()) {
+        for (MeasuredLine line : measured.getLast().lines()) {
             ToDoubleFunction<Site> coefficient = site -> sites.getOrDefault(site, 0.0);
             Set<Site> own = sitesOf(line).keySet();
             String action = Collections.max(own, Comparator.comparingDouble(coefficient))
@@ -55,7 +55,7 @@ record Sources(Classifier classifier, Shape shape, SizeMetric metric) {
             }
         }
         // A call into a library adds up many methods, whose steps may hide the shape.
-        return between(measured.get(measured.size() - 2), measured.get(measured.size() - 1));
+        return between(measured.get(measured.size() - 2), measured.getLast());
     }
 
     /** Estimates from two sizes, by the growth of the cost; for a shape beyond linear, of the cost per item. */

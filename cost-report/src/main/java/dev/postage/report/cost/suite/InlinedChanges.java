@@ -66,7 +66,7 @@ public record InlinedChanges(Map<MethodKey, Caller> callers) {
             CodeChange change = method.change();
             for (int line : change.sourceFile().endsWith(".kt") ? method.lines() : Set.<Integer>of()) {
                 Origin origin = Origin.of(change.key().className(), change.sourceFile(), line);
-                lines.computeIfAbsent(origin, any -> new ArrayList<>()).add(change);
+                lines.computeIfAbsent(origin, _ -> new ArrayList<>()).add(change);
             }
         }
         return lines;
@@ -91,7 +91,7 @@ public record InlinedChanges(Map<MethodKey, Caller> callers) {
                 .flatMap(each -> each.functions.stream())
                 .filter(function -> !isUnedited(function.key()))
                 .toList();
-        return edited.stream().findFirst().filter(only -> edited.size() == 1);
+        return edited.stream().findFirst().filter(_ -> edited.size() == 1);
     }
 
     /** Whether a row ran a copy in the test code, whose work the agent counts as scaffolding. */
@@ -121,7 +121,7 @@ public record InlinedChanges(Map<MethodKey, Caller> callers) {
 
     private static boolean isDrownedOut(TestCost row) {
         long testing = inLibraries(row.withScaffolding()) - inLibraries(row);
-        return testing > DROWNING_FACTOR * (instructions(row.withScaffolding(), any -> true) - testing);
+        return testing > DROWNING_FACTOR * (instructions(row.withScaffolding(), _ -> true) - testing);
     }
 
     /** Leaves out Kotlin's standard library, because the copies call it too. */

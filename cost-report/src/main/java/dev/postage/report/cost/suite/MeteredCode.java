@@ -71,7 +71,7 @@ final class MeteredCode {
     }
 
     Entry entryOf(InclusiveCost raw) {
-        return entries.computeIfAbsent(raw.method(), any -> new Entry(raw));
+        return entries.computeIfAbsent(raw.method(), _ -> new Entry(raw));
     }
 
     Stream<Entry> entries() {

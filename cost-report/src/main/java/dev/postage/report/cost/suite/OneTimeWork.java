@@ -98,8 +98,8 @@ final class OneTimeWork {
 
     /** A callee that cost much more than the block did most of its work for other callers, and stays. */
     private void leaveOut(LazyInitialisers.Block block, List<Entry> calls, MethodKey row) {
-        Set<Entry> entries = entriesByRow.computeIfAbsent(row, any -> new HashSet<>());
-        Set<String> methods = methodsByRow.computeIfAbsent(row, any -> new HashSet<>());
+        Set<Entry> entries = entriesByRow.computeIfAbsent(row, _ -> new HashSet<>());
+        Set<String> methods = methodsByRow.computeIfAbsent(row, _ -> new HashSet<>());
         entries.addAll(calls);
         methods.addAll(block.hasAllLoops() ? Set.of(block.method()) : Set.of());
         // the cost of a library's call leaves out the functions that it is given

@@ -74,7 +74,7 @@ public record SuiteCost(
         Map<MethodKey, Counts> totals = new HashMap<>();
         byName.values()
                 .forEach(costs -> totals.merge(
-                        MethodCost.keyOf(costs.get(0)), MethodCost.sum(costs).basis(), Counts::plus));
+                        MethodCost.keyOf(costs.getFirst()), MethodCost.sum(costs).basis(), Counts::plus));
         return totals;
     }
 
@@ -87,7 +87,7 @@ public record SuiteCost(
                 .flatMap(row -> row.details().stream())
                 .flatMap(details -> details.uses().stream())
                 .filter(use -> use.scaffolding() && !totals.containsKey(SourceNames.stable(use.code())))
-                .forEach(use -> costs.computeIfPresent(use.code(), (key, cost) -> remainder(cost, use.cost())));
+                .forEach(use -> costs.computeIfPresent(use.code(), (_, cost) -> remainder(cost, use.cost())));
         costs.replaceAll((method, own) -> totals.getOrDefault(SourceNames.stable(method), own));
         return costs;
     }

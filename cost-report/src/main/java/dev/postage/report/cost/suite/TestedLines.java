@@ -178,15 +178,15 @@ public final class TestedLines {
     }
 
     private Sum lineOf(Entry call, MethodName method) {
-        return lineOfCall.computeIfAbsent(call, key -> {
-            Sum line = lines.computeIfAbsent(placeOf(call, method), any -> new Sum());
+        return lineOfCall.computeIfAbsent(call, _ -> {
+            Sum line = lines.computeIfAbsent(placeOf(call, method), _ -> new Sum());
             line.calls.add(call);
             return line;
         });
     }
 
     private Sum lineOf(MethodKey method) {
-        Sum sum = lines.computeIfAbsent(placeOf(method), any -> new Sum());
+        Sum sum = lines.computeIfAbsent(placeOf(method), _ -> new Sum());
         sum.method = Optional.of(SourceNames.stable(method));
         return sum;
     }

@@ -54,7 +54,7 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
     }
 
     private WasteMatchers matchers(List<OwnCall> calls) {
-        return new WasteMatchers(calls, cost.total(), cost.calls(), any -> method.code());
+        return new WasteMatchers(calls, cost.total(), cost.calls(), _ -> method.code());
     }
 
     /** The calls that the advice on logging does not save already. */

@@ -60,7 +60,7 @@ public record LibraryCalls(
         Counts total = tree.total();
         Map<String, List<OwnCall.Frame>> lines = new HashMap<>();
         OwnCall.in(tree)
-                .forEach(call -> lines.computeIfAbsent(call.place().position(), any -> new ArrayList<>())
+                .forEach(call -> lines.computeIfAbsent(call.place().position(), _ -> new ArrayList<>())
                         .addAll(call.frames()));
         Map<String, String> spots = new HashMap<>();
         lines.forEach((line, frames) -> waitingIn(frames, messages)
@@ -131,7 +131,7 @@ public record LibraryCalls(
         Map<MethodKey, Long> kept = new TreeMap<>();
         paths.forEach((path, own) -> path.stream()
                 .filter(large::containsKey)
-                .reduce((outer, inner) -> inner)
+                .reduce((_, inner) -> inner)
                 .ifPresent(method -> kept.merge(method, own, Long::sum)));
         return kept.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
@@ -212,7 +212,7 @@ public record LibraryCalls(
                 call.outermost(frame -> LOGS.test(frame.method().qualifiedName()))) {
             long cost = log.inclusive().instructions();
             if (log.depth() > 1 && cost <= MAX_DISABLED_FACTOR * log.self().instructions()) {
-                OwnCall.Frame caller = call.callersOf(log).get(0);
+                OwnCall.Frame caller = call.callersOf(log).getFirst();
                 Set<String> names = LogArguments.find(
                         code.apply(caller.method()),
                         site -> site.callee().endsWith("#" + log.method().name()) && LOGS.test(site.callee()),

@@ -71,7 +71,7 @@ record OwnCall(Optional<OwnCall> caller, int parent, MethodKey method, SourceSit
 
     /** The cost of everything below it. */
     Counts inclusive() {
-        return frames.get(0).inclusive;
+        return frames.getFirst().inclusive;
     }
 
     /** Its cost without that of the program's own code further down. */

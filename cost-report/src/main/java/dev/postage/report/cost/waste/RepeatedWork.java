@@ -146,7 +146,7 @@ public final class RepeatedWork {
                         .flatMap(name -> placeOf(name).stream())
                         .noneMatch(line -> changed.method().hasChanged(line.className(), line.line())));
         List<MethodNode> code = changed.method().code();
-        return merge(others, findIn(sites, site -> changed.cost().total().instructions(), site -> code));
+        return merge(others, findIn(sites, _ -> changed.cost().total().instructions(), _ -> code));
     }
 
     /** A repeated call may lead to lines with advice of their own, whose savings must not be added to its own. */

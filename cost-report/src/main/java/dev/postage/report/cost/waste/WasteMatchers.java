@@ -179,7 +179,7 @@ record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<
     private Set<OwnCall> withCallsBelow(Stream<OwnCall> outermost) {
         Set<OwnCall> all = Collections.newSetFromMap(new IdentityHashMap<>());
         outermost.forEach(all::add);
-        calls.forEach(call -> call.caller().filter(all::contains).ifPresent(caller -> all.add(call)));
+        calls.forEach(call -> call.caller().filter(all::contains).ifPresent(_ -> all.add(call)));
         return all;
     }
 

@@ -58,7 +58,7 @@ final class FileSize {
     }
 
     long bytes() {
-        return bytes(frame -> true);
+        return bytes(_ -> true);
     }
 
     /** @param kept the frames that stay, each with its caller; the others are replaced by one frame for each caller */

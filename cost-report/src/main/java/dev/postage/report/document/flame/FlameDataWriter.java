@@ -134,7 +134,7 @@ final class FlameDataWriter {
     /** Replaces each value with the index of its key. */
     private static <T> void number(SortedMap<T, Integer> values) {
         int[] next = {0};
-        values.replaceAll((value, number) -> next[0]++);
+        values.replaceAll((_, _) -> next[0]++);
     }
 
     private void requireExactInABrowser() {

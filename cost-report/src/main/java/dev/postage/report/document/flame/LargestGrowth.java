@@ -67,6 +67,6 @@ public record LargestGrowth(MetricId metric, Owners owners) {
         if (!method.descriptor().isEmpty() && owners.ownerOf(method.className()).equals(Owners.APPLICATION)) {
             return List.of(method);
         }
-        return ofCaller.size() == 1 ? List.of(ofCaller.get(0), method) : ofCaller;
+        return ofCaller.size() == 1 ? List.of(ofCaller.getFirst(), method) : ofCaller;
     }
 }

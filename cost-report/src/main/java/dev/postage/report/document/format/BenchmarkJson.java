@@ -77,8 +77,8 @@ public final class BenchmarkJson {
             benchmarks
                     .computeIfAbsent(
                             value.row() + (ofMethod ? " " + metric.label() : ""),
-                            first -> List.of(new Variant(new LinkedHashMap<>())))
-                    .get(0)
+                            _ -> List.of(new Variant(new LinkedHashMap<>())))
+                    .getFirst()
                     .measures()
                     .put(ofMethod ? metric.type().key() : metric.displayName(), numbers);
         }

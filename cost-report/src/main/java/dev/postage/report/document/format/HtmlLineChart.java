@@ -47,7 +47,7 @@ record HtmlLineChart(Chart chart) {
         List<Point> ahead = series.predicted();
         Html predicted = ahead.isEmpty()
                 ? Html.EMPTY
-                : line(ahead).then(marker(series, ahead.get(ahead.size() - 1))).in("g class=\"predicted\"");
+                : line(ahead).then(marker(series, ahead.getLast())).in("g class=\"predicted\"");
         return predicted.then(measured).inBlock("g" + side(series));
     }
 
@@ -102,6 +102,6 @@ record HtmlLineChart(Chart chart) {
     private static BigDecimal percent(BigDecimal value, List<Tick> axis) {
         return value.max(BigDecimal.ZERO)
                 .multiply(FULL)
-                .divide(axis.get(axis.size() - 1).value(), 2, RoundingMode.HALF_UP);
+                .divide(axis.getLast().value(), 2, RoundingMode.HALF_UP);
     }
 }

@@ -49,7 +49,7 @@ final class HtmlListings {
     private static Html link(Place place) {
         Row row = place.row;
         String tone =
-                row.notes().isEmpty() ? "" : Html.cssClass(row.notes().get(0).tone());
+                row.notes().isEmpty() ? "" : Html.cssClass(row.notes().getFirst().tone());
         return Html.text(place.method.source().path().replaceFirst(".*/", "") + ":" + row.line())
                 .in("code")
                 .then(Html.text(Numbers.percent(row.percent())).in("b"))
@@ -92,7 +92,7 @@ final class HtmlListings {
                 ? Html.EMPTY
                 : Html.text(row.percent() + " %").in("b style=\"--share:" + row.percent() + "%\"");
         Html numbers = row.numbers().isEmpty()
-                ? Html.each(method.columns(), column -> Html.EMPTY.in("td"))
+                ? Html.each(method.columns(), _ -> Html.EMPTY.in("td"))
                 : Html.each(row.numbers(), cell -> HtmlTable.cell(cell, "td"));
         boolean hot = row.percent() >= HOT_PERCENT || !row.notes().isEmpty();
         return Html.text(Integer.toString(row.line()))

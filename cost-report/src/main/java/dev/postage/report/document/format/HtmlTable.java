@@ -35,7 +35,7 @@ final class HtmlTable {
         if (row.isEmpty()) {
             return Html.EMPTY;
         }
-        Cell first = row.cells().get(0);
+        Cell first = row.cells().getFirst();
         int free = columns - row.columns();
         return cell(first, "th scope=\"row\"")
                 .then(Html.each(row.cells().subList(1, row.cells().size()), cell -> cell(cell, "td")))

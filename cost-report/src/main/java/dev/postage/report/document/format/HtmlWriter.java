@@ -91,7 +91,7 @@ final class HtmlWriter {
         if (labelled.label().isEmpty()) {
             return blocks(labelled.content(), title);
         }
-        if (labelled.content().size() == 1 && labelled.content().get(0) instanceof Table table) {
+        if (labelled.content().size() == 1 && labelled.content().getFirst() instanceof Table table) {
             return HtmlTable.of(table, labelled.label().replaceFirst(":$", ""), true);
         }
         return Html.text(labelled.label()).inBlock("p").then(blocks(labelled.content(), title));

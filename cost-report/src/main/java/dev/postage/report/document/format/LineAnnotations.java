@@ -58,7 +58,7 @@ final class LineAnnotations {
     private static void addWorseClasses(Measured measured, List<Annotation> all) {
         for (SizeDiagnosis.WorseClass worse : SizeDiagnosis.worseClasses(measured)) {
             if (!worse.curve().contributors().lines().isEmpty()) {
-                LineCost line = worse.curve().contributors().lines().get(0).line();
+                LineCost line = worse.curve().contributors().lines().getFirst().line();
                 all.add(Annotation.of(
                         line, measured.name(), List.of(worse.sentence().plain()), Level.CULPRIT));
             }
@@ -78,7 +78,7 @@ final class LineAnnotations {
                 : lines.stream().limit(1);
         String where = (measured.culprits().cold() ? " in the cold start of " : " per message in ") + measured.name();
         for (LineCost line : suspects.toList()) {
-            Level level = line.equals(lines.get(0)) ? Level.CULPRIT : Level.SUSPECT;
+            Level level = line.equals(lines.getFirst()) ? Level.CULPRIT : Level.SUSPECT;
             all.add(Annotation.of(
                     line, measured.name(), List.of(LineFormatter.culprit(measured, line) + where), level));
         }
@@ -96,7 +96,7 @@ final class LineAnnotations {
                         new ArrayList<>(List.of(formatter.sentence(cause).plain()));
                 if (!tests.isEmpty()) {
                     for (TestSuite.Check check :
-                            exceeded.getOrDefault(cause.tests().get(0), List.of())) {
+                            exceeded.getOrDefault(cause.tests().getFirst(), List.of())) {
                         MetricWords.change(check).ifPresent(change -> details.add(check.name() + ": " + change));
                     }
                 }
@@ -107,7 +107,7 @@ final class LineAnnotations {
 
     private static void addOutsideRows(TestSuite suite, List<Annotation> all) {
         for (List<LargeGrowth> grown : GrowthFormatter.byPart(suite.checked().outside())) {
-            LargeGrowth first = grown.get(0);
+            LargeGrowth first = grown.getFirst();
             List<String> subjects = List.of("the work " + GrowthFormatter.where(first.part()));
             List<String> details = List.of(GrowthFormatter.sentence(grown));
             first.site()

@@ -67,7 +67,7 @@ public final class MarkdownReport {
         int left = size - used - bytes(start);
         String details = write(
                 folded,
-                fits(folded, writers.get(0), left) ? writers.get(0) : new MarkdownWriter(Abridged.ALL),
+                fits(folded, writers.getFirst(), left) ? writers.getFirst() : new MarkdownWriter(Abridged.ALL),
                 left,
                 omitted);
         return heading
@@ -118,7 +118,7 @@ public final class MarkdownReport {
         return writers.stream()
                 .filter(writer -> fits(sections, writer, room))
                 .findFirst()
-                .orElse(WRITERS.get(WRITERS.size() - 1));
+                .orElse(WRITERS.getLast());
     }
 
     /** Writes the sections that fit into so many bytes, and adds the titles of the others to a list. */

@@ -107,7 +107,7 @@ public final class TerminalReport {
         }
         if (verbosity.lines() > 0) {
             // the user asked for the lines, so a failure must not crowd them out
-            decisions.add(0, new ExpensiveLines(report, verbosity.rankedBy()).forTerminal(verbosity.lines()));
+            decisions.addFirst(new ExpensiveLines(report, verbosity.rankedBy()).forTerminal(verbosity.lines()));
         }
         Content opening = opening(page);
         Function<Screen, TerminalWriter> start = screen -> new TerminalWriter(coloured, screen).write(opening);

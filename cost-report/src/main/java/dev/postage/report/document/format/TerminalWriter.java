@@ -61,8 +61,8 @@ public final class TerminalWriter {
     /** The only failure of a report has the verdict as its heading. */
     private static boolean continuesVerdict(Section section) {
         return !section.titledInTerminal()
-                && section.content().get(0) instanceof Block.Series series
-                && series.entries().get(0).get(0) instanceof Block.Labelled;
+                && section.content().getFirst() instanceof Block.Series series
+                && series.entries().getFirst().getFirst() instanceof Block.Labelled;
     }
 
     /** Appends content without a heading. */

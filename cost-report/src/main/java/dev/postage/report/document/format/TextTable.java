@@ -59,7 +59,7 @@ final class TextTable {
         if (excess() > 0 && widths[0] > TextRow.MIN_WRAPPED_WIDTH) {
             nameServicesOnce();
         }
-        shorten(ShortNames::withoutPackage, shortens, column -> 0);
+        shorten(ShortNames::withoutPackage, shortens, _ -> 0);
         shorten(ShortNames::withoutFile, shortens, column -> widths[column] - excess());
         stacks = excess() > 0 && rows.stream().anyMatch(TextTable::endsWithClauses);
         if (stacks) {
@@ -83,8 +83,8 @@ final class TextTable {
     /** Puts the rows whose names start with the same word below that word. */
     private void nameServicesOnce() {
         List<String> prefixes = rows.stream()
-                .map(row -> !row.isEmpty() && row.get(0).kind() == Cell.Kind.NAME
-                        ? ShortNames.prefix(shown(row.get(0)))
+                .map(row -> !row.isEmpty() && row.getFirst().kind() == Cell.Kind.NAME
+                        ? ShortNames.prefix(shown(row.getFirst()))
                         : "")
                 .toList();
         for (int i = prefixes.size() - 1; i >= 0; i--) {
@@ -94,7 +94,7 @@ final class TextTable {
                     && (continues
                             || (i + 1 < prefixes.size() && prefixes.get(i + 1).equals(prefix)))) {
                 String rest =
-                        shown(rows.get(i).get(0)).substring(prefix.length()).strip();
+                        shown(rows.get(i).getFirst()).substring(prefix.length()).strip();
                 replace(rows.get(i), 0, "  " + (rest.isEmpty() ? ServiceRow.TOTAL : rest));
                 if (!continues) {
                     rows.add(i, List.of(Cell.text(prefix).spanning(widths.length)));
@@ -115,7 +115,7 @@ final class TextTable {
             for (List<Cell> row : withCellIn(column)) {
                 String text = shown(row.get(column));
                 originals
-                        .computeIfAbsent(shorter.apply(text), any -> new HashSet<>())
+                        .computeIfAbsent(shorter.apply(text), _ -> new HashSet<>())
                         .add(text);
             }
             for (List<Cell> row : withCellIn(column)) {
@@ -169,12 +169,12 @@ final class TextTable {
     }
 
     private static boolean endsWithClauses(List<Cell> row) {
-        return !row.isEmpty() && row.get(row.size() - 1).kind() == Cell.Kind.CLAUSES;
+        return !row.isEmpty() && row.getLast().kind() == Cell.Kind.CLAUSES;
     }
 
     /** The last cell goes below the others, with line breaks between its clauses. */
     private Stream<String> stacked(List<Cell> row) {
-        Cell last = row.get(row.size() - 1);
+        Cell last = row.getLast();
         List<String> below = new ArrayList<>();
         for (String clause : shown(last).split("(?<=[,;]) ", -1)) {
             int end = below.size() - 1;

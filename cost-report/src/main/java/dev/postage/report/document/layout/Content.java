@@ -55,9 +55,9 @@ public final class Content {
         }
         List<Text> all = new ArrayList<>(items);
         if (!blocks.isEmpty()
-                && blocks.get(blocks.size() - 1) instanceof Block.Items earlier
+                && blocks.getLast() instanceof Block.Items earlier
                 && earlier.noun().equals(noun)) {
-            blocks.remove(blocks.size() - 1);
+            blocks.removeLast();
             all.addAll(0, earlier.items());
         }
         return add(new Block.Items(noun, all.stream().distinct().toList()));

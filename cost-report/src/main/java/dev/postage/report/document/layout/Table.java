@@ -99,7 +99,7 @@ public final class Table implements Block {
 
     /** A copy that starts with the names. If this table starts with numbers, which suits a terminal, they are in its last column. */
     public Table withNamesFirst() {
-        if (header.isEmpty() || !header.cells.get(0).isNumber()) {
+        if (header.isEmpty() || !header.cells.getFirst().isNumber()) {
             return this;
         }
         return rotated(1);
@@ -111,7 +111,7 @@ public final class Table implements Block {
         boolean regular = columns > 0
                 && groups.isEmpty()
                 && rows.stream().allMatch(row -> row.cells.size() == columns && row.columns() == columns);
-        Predicate<Row> wide = row -> row.cells.get(0).text().plain().length() > characters;
+        Predicate<Row> wide = row -> row.cells.getFirst().text().plain().length() > characters;
         return regular && rows.stream().anyMatch(wide) ? rotated(-1) : this;
     }
 
@@ -134,10 +134,10 @@ public final class Table implements Block {
     public Table withNotesInRows() {
         return copy(rows, row -> {
             List<Cell> cells = new ArrayList<>(row.cells);
-            if (!cells.isEmpty() && !cells.get(0).note().isEmpty()) {
-                Cell note = Cell.text(cells.get(0).note());
+            if (!cells.isEmpty() && !cells.getFirst().note().isEmpty()) {
+                Cell note = Cell.text(cells.getFirst().note());
                 if (cells.stream().skip(1).allMatch(cell -> cell.text().isEmpty())) {
-                    return List.of(cells.get(0), note.spanning(Math.max(1, columns() - 1)));
+                    return List.of(cells.getFirst(), note.spanning(Math.max(1, columns() - 1)));
                 }
                 cells.add(note);
             }

@@ -82,7 +82,7 @@ final class NotCheckedNotes {
     }
 
     private static String notice(List<Checked.Row> rows) {
-        Checked.Row worst = rows.get(0);
+        Checked.Row worst = rows.getFirst();
         Checked.Growth growth = worst.growth().orElseThrow();
         String perCall =
                 growth.perCall().stream().map(Numbers::whole).distinct().collect(Collectors.joining(" -> "));

@@ -50,7 +50,7 @@ record PlainPass(Result report, PatchCoverage coverage) {
         List<Text> clauses = new ArrayList<>();
         List<ChangedMethod> grown = new ArrayList<>();
         for (ChangedMethod method : compared()) {
-            ChangedMethod.Compared cost = method.costs().get(0);
+            ChangedMethod.Compared cost = method.costs().getFirst();
             boolean fallen = cost.percent() <= -PatchCoverage.NOTABLE_PERCENT && !cost.readsMoreRows();
             if (fallen && cost.gain() && clauses.isEmpty()) {
                 clauses.add(name(method).then(" is " + -cost.percent() + " % cheaper"));
@@ -71,8 +71,8 @@ record PlainPass(Result report, PatchCoverage coverage) {
 
     private static Text growth(List<ChangedMethod> grown) {
         int others = grown.size() - 1;
-        return name(grown.get(0))
-                .then(" costs " + new ChangedMethodWords(grown.get(0)).growth())
+        return name(grown.getFirst())
+                .then(" costs " + new ChangedMethodWords(grown.getFirst()).growth())
                 .then(others == 0 ? "" : ", and " + PlainText.counted(others, "other method") + " grew too");
     }
 

@@ -58,7 +58,7 @@ public final class ReportSections {
         List<Section> lines = report.differences().isEmpty()
                 ? List.of(new ExpensiveLines(report).forPage(leadIf(failures(report) == 0)))
                 : List.of();
-        return page(report, scenario -> List.of(), lines, Verbosity.BRIEF, false);
+        return page(report, _ -> List.of(), lines, Verbosity.BRIEF, false);
     }
 
     /**
@@ -71,7 +71,7 @@ public final class ReportSections {
 
     /** The report without the tests that a terminal has no room for. */
     public static Page forTerminal(Result report, Verbosity verbosity) {
-        return page(report, scenario -> List.of(), List.of(), verbosity, false);
+        return page(report, _ -> List.of(), List.of(), verbosity, false);
     }
 
     private static Page page(

@@ -28,7 +28,7 @@ final class RuleSection {
     static Section of(Result report, Verbosity verbosity) {
         Map<String, List<Text>> rows = new HashMap<>();
         BiConsumer<String, String> add = (rule, row) ->
-                rows.computeIfAbsent(rule, any -> new ArrayList<>()).add(Text.code(row));
+                rows.computeIfAbsent(rule, _ -> new ArrayList<>()).add(Text.code(row));
         Set<String> gapRules = new HashSet<>();
         for (TestSuite suite : report.suites()) {
             suite.tests().forEach(test -> test.rule().ifPresent(rule -> add.accept(rule, test.name())));

@@ -41,7 +41,7 @@ final class RunawaySection {
         if (tests.isEmpty()) {
             return Optional.empty();
         }
-        String problem = tests.size() == 1 ? tests.get(0).problem() : "overflow or never end";
+        String problem = tests.size() == 1 ? tests.getFirst().problem() : "overflow or never end";
         return Optional.of(PlainText.counted(tests.size(), "old test") + " now " + problem);
     }
 }

@@ -101,8 +101,8 @@ record VerdictSentence(Result report, PatchCoverage coverage) {
     Optional<Text> suspiciousGrowth() {
         Optional<Text> named = RunawaySection.clause(report)
                 .map(Text::of)
-                .or(() -> ofFindings(finding -> true, false))
-                .or(() -> outsideRows(growth -> true));
+                .or(() -> ofFindings(_ -> true, false))
+                .or(() -> outsideRows(_ -> true));
         if (named.isPresent()) {
             return named;
         }
@@ -172,7 +172,7 @@ record VerdictSentence(Result report, PatchCoverage coverage) {
                 .or(() -> cause(SuiteFailures.causes(report)))
                 .or(() -> ofFindings(Finding::followsRows, true));
         if (inCode.isEmpty() && broken.size() == 1) {
-            return Text.of("Failed in ").thenCode(broken.get(0).name()).then(": " + Headline.of(broken.get(0)));
+            return Text.of("Failed in ").thenCode(broken.getFirst().name()).then(": " + Headline.of(broken.getFirst()));
         }
         List<String> rows = Stream.concat(
                         broken.stream().map(Measured::name),
@@ -189,14 +189,14 @@ record VerdictSentence(Result report, PatchCoverage coverage) {
             return outsideRows(LargeGrowth::fails).orElse(Text.of("a limit is broken"));
         }
         String verb = rows.size() == 1 ? " breaks a limit" : " break their limits";
-        return withOthers(Text.code(rows.get(0)), rows.size(), "other").then(verb);
+        return withOthers(Text.code(rows.getFirst()), rows.size(), "other").then(verb);
     }
 
     private Optional<Text> cause(List<TestSuite.Cause> causes) {
         if (causes.isEmpty()) {
             return Optional.empty();
         }
-        TestSuite.Cause first = causes.get(0);
+        TestSuite.Cause first = causes.getFirst();
         long rows = report.rows()
                 .results()
                 .filter(result -> result == RowResult.OVER_LIMIT)
@@ -247,7 +247,7 @@ record VerdictSentence(Result report, PatchCoverage coverage) {
         if (report.failed().isEmpty()) {
             return Text.of("Error: not everything could be measured");
         }
-        Result.Failure first = report.failed().get(0);
+        Result.Failure first = report.failed().getFirst();
         int more = report.failed().size() - 1;
         return Text.of("Error in ")
                 .thenCode(first.name())

@@ -27,7 +27,7 @@ public final class CauseFormatter {
     public CauseFormatter(List<TestSuite> suites) {
         suites.stream().flatMap(suite -> suite.tests().stream()).forEach(row -> {
             row.request().ifPresent(request -> kinds.put(row.name(), request.kind()));
-            row.setUp().ifPresent(any -> setUps.add(row.name()));
+            row.setUp().ifPresent(_ -> setUps.add(row.name()));
         });
     }
 

@@ -29,7 +29,7 @@ public record ChangedMethodWords(ChangedMethod method) {
 
     /** Follows the word "costs" for a method that has grown: {@code 47 % more} or {@code 6.7 times as much}. */
     public String growth() {
-        ChangedMethod.Compared cost = method.costs().get(0);
+        ChangedMethod.Compared cost = method.costs().getFirst();
         if (cost.percent() >= 100) {
             return change(cost) + " as much";
         }
@@ -112,7 +112,7 @@ public record ChangedMethodWords(ChangedMethod method) {
         if (method.doubled().isEmpty() || method.costs().isEmpty()) {
             return Optional.empty();
         }
-        ChangedMethod.Compared cost = method.costs().get(0);
+        ChangedMethod.Compared cost = method.costs().getFirst();
         String metric = MetricWords.name(method.doubled().get());
         String where = cost.in().equals(MethodWorkload.TESTS) ? "the tests" : cost.in();
         return Optional.of(" has at least doubled its " + metric + " in " + where + "." + action(cost));

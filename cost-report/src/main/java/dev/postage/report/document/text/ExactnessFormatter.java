@@ -176,7 +176,7 @@ public final class ExactnessFormatter {
         if (report.differences().isPresent()
                 || report.measured().stream().allMatch(each -> each.comesFromTest() || isOfService(report, each))) {
             // there is no command that would measure the same again
-            return Optional.of(variesIn(varying.get(0)));
+            return Optional.of(variesIn(varying.getFirst()));
         }
         return Optional.of(VARIES_MEANS
                 + "; postage count --exact, or 'expect: exact' in postage.yaml, names the methods and causes.");

@@ -48,7 +48,7 @@ public final class Formulas {
         }
         List<BigDecimal> values =
                 curve.points().stream().map(Curve.Point::value).sorted().toList();
-        return "between " + number(metric, values.get(0)) + " and " + named(metric, values.get(values.size() - 1));
+        return "between " + number(metric, values.getFirst()) + " and " + named(metric, values.getLast());
     }
 
     /** One term with the name of its metric. */

@@ -23,7 +23,7 @@ public final class GrowthFormatter {
      * @param grown the metrics of one part; at least one
      */
     public static String sentence(List<LargeGrowth> grown) {
-        LargeGrowth first = grown.get(0);
+        LargeGrowth first = grown.getFirst();
         List<String> others = grown.stream()
                 .skip(1)
                 .map(each -> MetricWords.name(each.metric()))

@@ -23,7 +23,7 @@ public final class Headline {
 
     /** For a scenario that broke a limit: {@code each message does 7.1 times the work (about 38 µs -> 220 µs)}. */
     public static String of(Measured measured) {
-        LimitCheck worst = Breaches.ranked(measured).get(0);
+        LimitCheck worst = Breaches.ranked(measured).getFirst();
         return TimeNotes.nativeChange(measured)
                 .map(change -> change + ", and " + clause(worst, /* withRatio= */ false))
                 .orElseGet(() -> clause(worst) + (isMoreWork(worst) ? time(measured) : workAndTime(measured)));
@@ -152,7 +152,7 @@ public final class Headline {
     /** The estimate covers the processor only, which must be said next to a query or a wait. */
     private static String time(Measured measured) {
         MetricId time = MetricId.time();
-        Measure worst = Breaches.ranked(measured).get(0).limit().measure();
+        Measure worst = Breaches.ranked(measured).getFirst().limit().measure();
         if (worst.phase() != Phase.STEADY || !measured.steady().has(time)) {
             return "";
         }

@@ -136,7 +136,7 @@ public final class IncomparabilityFormatter {
 
     /** Says which growth a baseline from another release leaves unchecked. */
     public static String outdated(List<Measure> measures, String baseline) {
-        String first = measures.get(0).displayName();
+        String first = measures.getFirst().displayName();
         String names =
                 measures.size() == 1 ? first : first + " and " + PlainText.counted(measures.size() - 1, "other metric");
         return "Another version of Postage saved baseline " + baseline + ", so growth in " + names
@@ -182,9 +182,7 @@ public final class IncomparabilityFormatter {
             String now = value(difference.now());
             switch (difference.name()) {
                 case Fingerprint.JAVA_VERSION ->
-                    reasons.add(
-                            0,
-                            reason("Baseline " + baseline + " was recorded with Java " + before
+                    reasons.addFirst(reason("Baseline " + baseline + " was recorded with Java " + before
                                     + ", but this run used Java " + now
                                     + ". Use the same version, or save a baseline for this one."));
                 case Fingerprint.UNIT ->

@@ -129,7 +129,7 @@ public final class JitFindings {
         return broken(Metric.BYTES)
                 .flatMap(LimitCheck::allowed)
                 .filter(allowed -> now.bytes().high().compareTo(Numbers.value(allowed)) <= 0)
-                .map(allowed -> "That is no more than the limit on bytes allows." + STILL_BROKEN);
+                .map(_ -> "That is no more than the limit on bytes allows." + STILL_BROKEN);
     }
 
     private Optional<LimitCheck> broken(Metric metric) {

@@ -85,7 +85,7 @@ public final class LineBreaks {
         String rest = word;
         while (PlainText.width(rest) > room) {
             pieces.add(PlainText.fitting(rest, room));
-            rest = rest.substring(pieces.get(pieces.size() - 1).length());
+            rest = rest.substring(pieces.getLast().length());
         }
         pieces.add(rest);
         return pieces;

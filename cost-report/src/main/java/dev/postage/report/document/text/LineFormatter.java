@@ -69,7 +69,7 @@ public final class LineFormatter {
                 .filter(growth -> growth.part() == LargeGrowth.Part.STARTUP)
                 .map(LargeGrowth::metric);
         return Stream.concat(limited, noticed)
-                .filter(metric -> culprits.cold())
+                .filter(_ -> culprits.cold())
                 .findFirst()
                 .orElseGet(() -> Breaches.leadingMetric(measured));
     }

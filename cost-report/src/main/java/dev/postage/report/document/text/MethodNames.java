@@ -32,7 +32,7 @@ public final class MethodNames {
             return MethodTypeDesc.ofDescriptor("(" + descriptors + ")V").parameterList().stream()
                     .map(ClassDesc::displayName)
                     .collect(Collectors.joining(", "));
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException _) {
             return descriptors;
         }
     }

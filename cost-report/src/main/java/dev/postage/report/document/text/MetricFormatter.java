@@ -40,7 +40,7 @@ public final class MetricFormatter {
 
     /** The standard metrics and those that the user asked for. Reports show them even if they are zero. */
     public static List<MetricId> primary(List<MetricId> metrics) {
-        return primaryAnd(metrics, metric -> false);
+        return primaryAnd(metrics, _ -> false);
     }
 
     /** The {@linkplain #primary primary} metrics, followed by the others that pass a test. */
@@ -61,7 +61,7 @@ public final class MetricFormatter {
 
     /** The built-in metrics of a message in words, except for time and other threads; the empty string if all are zero. */
     public static String inWords(Measured measured) {
-        return inWords(measured, metric -> true);
+        return inWords(measured, _ -> true);
     }
 
     /** The same for only some of them. */
@@ -100,7 +100,7 @@ public final class MetricFormatter {
         return primaryAnd(all(report), metric -> {
             List<BigDecimal> sorted =
                     values(report, metric).map(BigDecimal.ZERO::max).sorted().toList();
-            return sorted.get(sorted.size() - 1).compareTo(sorted.get(0).multiply(NOTABLE_RATIO)) > 0;
+            return sorted.getLast().compareTo(sorted.getFirst().multiply(NOTABLE_RATIO)) > 0;
         });
     }
 

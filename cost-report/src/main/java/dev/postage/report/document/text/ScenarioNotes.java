@@ -31,7 +31,7 @@ public final class ScenarioNotes {
         Map<String, List<String>> names = new LinkedHashMap<>();
         for (Measured measured : report.measured()) {
             for (String value : values.apply(measured).toList()) {
-                names.computeIfAbsent(value, any -> new ArrayList<>()).add(measured.name());
+                names.computeIfAbsent(value, _ -> new ArrayList<>()).add(measured.name());
             }
         }
         return names;

@@ -43,7 +43,7 @@ public final class UncheckedLimits {
         boolean lacksSpread =
                 (baseline.otherBuild().isEmpty() && !baseline.dateCorrected()) || nothingChecked(measured);
         return measured.before()
-                .filter(before -> lacksSpread)
+                .filter(_ -> lacksSpread)
                 .map(before -> limits + ": it is declared to vary, and its spread in "
                         + measured.judgement().baselineName()
                         + " is unknown. " + growth(measured.steady(), before)

@@ -64,7 +64,7 @@ public final class UncountedMetrics {
                 .filter(type -> limited.stream().noneMatch(metric -> metric.type() == type))
                 .forEach(type -> shown.remove(type.key()));
         shown.forEach((label, reason) ->
-                labelsByReason.computeIfAbsent(reason, key -> new ArrayList<>()).add(label));
+                labelsByReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add(label));
         List<String> notes = new ArrayList<>();
         labelsByReason.forEach((reason, labels) ->
                 notes.add("Could not count " + PlainText.enumerated(labels) + ": " + PlainText.withFullStop(reason)));

@@ -17,7 +17,7 @@ public final class UnitNotes {
         if (units.isEmpty()) {
             return "";
         }
-        return units.size() == 1 ? " (unit: " + units.get(0).label() + ")" : " (units differ)";
+        return units.size() == 1 ? " (unit: " + units.getFirst().label() + ")" : " (units differ)";
     }
 
     /** All notes on what the unit leaves out, one line each. */

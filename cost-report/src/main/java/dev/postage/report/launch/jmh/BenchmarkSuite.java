@@ -108,7 +108,7 @@ public final class BenchmarkSuite {
         return benchmarks.stream()
                 .map(benchmark -> {
                     SortedMap<String, String> last = new TreeMap<>();
-                    benchmark.parameters().forEach((name, values) -> last.put(name, values.get(values.size() - 1)));
+                    benchmark.parameters().forEach((name, values) -> last.put(name, values.getLast()));
                     return plan(benchmark, last);
                 })
                 .toList();
@@ -127,7 +127,7 @@ public final class BenchmarkSuite {
                             + cases.size() + ": " + listed(cases.stream().map(ScenarioPlan::name))
                             + ". Select one with a regular expression and -p NAME=VALUE");
         }
-        return cases.get(0);
+        return cases.getFirst();
     }
 
     /** Says where the benchmarks are not run as they ask to be. */

@@ -25,7 +25,7 @@ final class ArgumentEncoding {
     static void requireEncodable(Command command) throws ProcessException {
         if (File.separatorChar == '/') {
             requireEncodable(command, charset());
-        } else if (command.words().get(0).endsWith("java.exe")) {
+        } else if (command.words().getFirst().endsWith("java.exe")) {
             requireInCodePage(command.words(), charset());
         }
     }

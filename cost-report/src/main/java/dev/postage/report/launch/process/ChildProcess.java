@@ -56,7 +56,7 @@ public final class ChildProcess implements AutoCloseable {
         held = false;
         try (OutputStream input = tree.process().getOutputStream()) {
             input.write(content);
-        } catch (IOException gone) {
+        } catch (IOException _) {
             // it has already exited, which the exit code will show
         }
     }

@@ -88,7 +88,7 @@ public record LinuxProcess(ProcessHandle handle) {
     private static Stream<String> target(Path descriptor) {
         try {
             return Stream.of(Files.readSymbolicLink(descriptor).toString());
-        } catch (IOException closed) {
+        } catch (IOException _) {
             return Stream.empty();
         }
     }

@@ -75,7 +75,7 @@ public final class OrphanKiller {
         if (WATCHED.isEmpty()) {
             try {
                 shell.close();
-            } catch (IOException gone) {
+            } catch (IOException _) {
                 // it has already exited
             }
         }
@@ -93,7 +93,7 @@ public final class OrphanKiller {
         builder.environment().keySet().retainAll(Set.of("PATH"));
         try {
             return builder.start().getOutputStream();
-        } catch (IOException | OutOfMemoryError e) {
+        } catch (IOException | OutOfMemoryError _) {
             // if no process or thread can be started, starting the program will report that
             return OutputStream.nullOutputStream();
         }
@@ -116,7 +116,7 @@ public final class OrphanKiller {
         try {
             shell.write((line + "\n").getBytes(FILE_NAMES));
             shell.flush();
-        } catch (IOException gone) {
+        } catch (IOException _) {
             // someone has ended the shell, which only matters if this process is killed too
         }
     }

@@ -59,7 +59,7 @@ final class OutputPump {
                 copy.write(buffer, 0, length);
                 copy.flush();
             }
-        } catch (IOException ended) {
+        } catch (IOException _) {
             // the pipe breaks when the process is killed, which also ends its output
         }
         atEnd.run();

@@ -41,7 +41,7 @@ public record ProcessSession(ProcessHandle leader) implements AutoCloseable {
             String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
             return fields[SESSION_FIELD].equals(Long.toString(leader.pid()));
-        } catch (IOException gone) {
+        } catch (IOException _) {
             return false;
         }
     }

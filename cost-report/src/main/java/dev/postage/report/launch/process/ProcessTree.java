@@ -48,7 +48,7 @@ final class ProcessTree {
         } catch (IOException | OutOfMemoryError e) {
             // OutOfMemoryError means that the system refuses another thread
             throw new ProcessException(
-                    "could not start " + command.words().get(0) + " in " + command.directory() + ": " + e.getMessage());
+                    "could not start " + command.words().getFirst() + " in " + command.directory() + ": " + e.getMessage());
         }
     }
 
@@ -135,9 +135,9 @@ final class ProcessTree {
         try {
             CompletableFuture.allOf(exits).get(limitMs, TimeUnit.MILLISECONDS);
             return true;
-        } catch (TimeoutException | ExecutionException e) {
+        } catch (TimeoutException | ExecutionException _) {
             return false;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }

@@ -116,7 +116,7 @@ public final class ServiceProcess implements AutoCloseable {
             OutputStream input = tree.process().getOutputStream();
             input.write((request + "\n").getBytes(StandardCharsets.UTF_8));
             input.flush();
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw ended(purpose);
         }
         return answer("ok", purpose, limit);
@@ -181,12 +181,12 @@ public final class ServiceProcess implements AutoCloseable {
         tree.findDescendants();
         try (OutputStream input = tree.process().getOutputStream()) {
             input.write("stop\n".getBytes(StandardCharsets.UTF_8));
-        } catch (IOException gone) {
+        } catch (IOException _) {
             // it has already exited; its descendants are ended below
         }
         try {
             tree.process().waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         tree.end();

@@ -42,7 +42,7 @@ public final class WindowsArguments {
         if (words.subList(0, last).equals(SHELL)) {
             return inShell('"' + words.get(last) + '"');
         }
-        boolean batchFile = BATCH_FILE.matcher(words.get(0)).find();
+        boolean batchFile = BATCH_FILE.matcher(words.getFirst()).find();
         List<String> quoted = new ArrayList<>(words);
         quoted.subList(1, words.size()).replaceAll(word -> quoted(word, batchFile));
         return quoted;

@@ -31,7 +31,7 @@ final class ClassValues {
         HeapInstance reference = follow(entry, ENTRY, "version").orElse(entry);
         follow(reference, ClassLayout.REFERENCE, "referent")
                 .flatMap(version -> follow(version, "java.lang.ClassValue$Version", "classValue"))
-                .ifPresent(owner -> entries.computeIfAbsent(owner.getObjectId(), absent -> new ArrayList<>())
+                .ifPresent(owner -> entries.computeIfAbsent(owner.getObjectId(), _ -> new ArrayList<>())
                         .add(entry.getObjectId()));
     }
 

@@ -51,7 +51,7 @@ final class FieldTree {
     /** Counts a reference from a root, and returns the node of its object. */
     Node enter(Link root) {
         references.merge(root, 1L, Long::sum);
-        return roots.computeIfAbsent(root, absent -> create(root, Optional.empty()));
+        return roots.computeIfAbsent(root, _ -> create(root, Optional.empty()));
     }
 
     /** Counts a reference, and returns the node of its object. A field appears once on a path, however deep a recursive structure is. */
@@ -59,7 +59,7 @@ final class FieldTree {
         references.merge(field, 1L, Long::sum);
         return from.children.computeIfAbsent(
                 field,
-                absent -> from.upwards()
+                _ -> from.upwards()
                         .filter(above -> above.link.equals(field))
                         .findFirst()
                         .orElseGet(() -> create(field, Optional.of(from))));

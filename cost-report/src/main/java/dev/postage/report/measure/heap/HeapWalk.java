@@ -77,7 +77,7 @@ final class HeapWalk {
             if (rank == Rank.THREAD) {
                 threads.clear();
             }
-            roots.of(rank).forEach(root -> reach(root.objectId(), object -> tree.enter(root.link())));
+            roots.of(rank).forEach(root -> reach(root.objectId(), _ -> tree.enter(root.link())));
             drain();
             if (rank.compareTo(Rank.OTHER) >= 0) {
                 followLateReferences();
@@ -120,13 +120,13 @@ final class HeapWalk {
             long[] elements = array.readRecord().getElementIds();
             types.addObjectArray(node, GeneratedClassNames.normalised(array.getArrayClassName()), elements.length);
             for (long element : elements) {
-                reach(element, found -> node);
+                reach(element, _ -> node);
             }
         } else if (object instanceof HeapPrimitiveArray array) {
             types.addArray(node, array.getArrayClassName(), array.getByteSize());
         } else if (object instanceof HeapClass type) {
             types.addInstance(node, Class.class.getName());
-            late.add(() -> reach(type.readRecord().getClassLoaderId(), loader -> node));
+            late.add(() -> reach(type.readRecord().getClassLoaderId(), _ -> node));
         }
     }
 
@@ -137,15 +137,15 @@ final class HeapWalk {
             types.addDirect(
                     node, instance.get("java.nio.Buffer", "capacity").getValue().getAsInt());
         }
-        reach(instance.getInstanceClassId(), type -> node);
-        classValues.entriesOf(instance).forEach(id -> reach(id, entry -> node));
+        reach(instance.getInstanceClassId(), _ -> node);
+        classValues.entriesOf(instance).forEach(id -> reach(id, _ -> node));
         ByteBuffer values = ByteBuffer.wrap(instance.readRecord().getFieldValues());
         for (Slot slot : layout.slots()) {
             long id = values.getLong(slot.offset());
             if (id != 0 && slot.late()) {
-                late.add(() -> reach(id, target -> node));
+                late.add(() -> reach(id, _ -> node));
             } else {
-                reach(id, target -> slot.inside() ? node : tree.enter(node, slot.link()));
+                reach(id, _ -> slot.inside() ? node : tree.enter(node, slot.link()));
             }
         }
     }
@@ -165,6 +165,6 @@ final class HeapWalk {
 
     private ClassLayout layout(HeapInstance instance) {
         return layouts.computeIfAbsent(
-                instance.getInstanceClassId(), absent -> ClassLayout.of(instance.getInstanceClass(), containers));
+                instance.getInstanceClassId(), _ -> ClassLayout.of(instance.getInstanceClass(), containers));
     }
 }

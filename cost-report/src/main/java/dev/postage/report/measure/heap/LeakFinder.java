@@ -81,7 +81,7 @@ public final class LeakFinder {
                     HeapWalk.of(later.toFile(), types),
                     Math.round(messages / scale));
             return ranked(trees, scale);
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             return Leaks.failed("the heap dump has too many objects. " + MORE_MEMORY);
         } catch (IOException | RuntimeException e) {
             if (Thread.interrupted()) {

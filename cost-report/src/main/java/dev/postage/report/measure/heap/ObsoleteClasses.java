@@ -22,7 +22,7 @@ final class ObsoleteClasses {
         Map<Long, Long> nameOffsets = new HashMap<>();
         StreamingHprofReader.Companion.readerFor(dump, HprofHeader.Companion.parseHeaderOf(dump))
                 .readRecords(
-                        EnumSet.of(HprofRecordTag.LOAD_CLASS, HprofRecordTag.CLASS_DUMP), (tag, length, reader) -> {
+                        EnumSet.of(HprofRecordTag.LOAD_CLASS, HprofRecordTag.CLASS_DUMP), (tag, _, reader) -> {
                             if (tag == HprofRecordTag.LOAD_CLASS) {
                                 // the record ends with the ID of the name
                                 nameOffsets.put(

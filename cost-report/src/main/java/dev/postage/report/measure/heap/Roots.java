@@ -116,7 +116,7 @@ final class Roots {
 
     private void add(Rank rank, Link link, long id) {
         if (!Containers.isPostage(link.className())) {
-            ranked.computeIfAbsent(rank, absent -> new ArrayList<>()).add(new Root(link, id));
+            ranked.computeIfAbsent(rank, _ -> new ArrayList<>()).add(new Root(link, id));
         }
     }
 }

@@ -54,7 +54,7 @@ record TreeGrowth(FieldTree earlier, FieldTree later, long messages) {
                 .forEach(grown -> add(
                         grown.sizes(),
                         1,
-                        byField.computeIfAbsent(grown.holder().link(), absent -> empty(grown.path()))));
+                        byField.computeIfAbsent(grown.holder().link(), _ -> empty(grown.path()))));
         byField.keySet().removeIf(link -> link.className().startsWith(JUNIT));
         return byField.values();
     }
@@ -63,7 +63,7 @@ record TreeGrowth(FieldTree earlier, FieldTree later, long messages) {
         Map<Node, Node> holders = new HashMap<>();
         for (Node node : tree.nodes()) {
             Node holder = node.parent
-                    .filter(parent -> multiplies(node.link))
+                    .filter(_ -> multiplies(node.link))
                     .map(holders::get)
                     .orElse(node);
             holders.put(node, holder);

@@ -36,7 +36,7 @@ final class CachedFile {
     private static void linkOrCopy(Path file, Path target) throws IOException {
         try {
             Files.createLink(target, file);
-        } catch (IOException | UnsupportedOperationException e) {
+        } catch (IOException | UnsupportedOperationException _) {
             // another file system, or one without links
             Files.copy(file, target);
         }

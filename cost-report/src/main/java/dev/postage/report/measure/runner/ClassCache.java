@@ -122,7 +122,7 @@ record ClassCache(Optional<Path> folder) {
             }
             touch(cached);
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -131,7 +131,7 @@ record ClassCache(Optional<Path> folder) {
     private static void touch(Path cached) {
         try {
             Files.setLastModifiedTime(cached, FileTime.fromMillis(System.currentTimeMillis()));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // it is another user's, or was removed just now
             return;
         }
@@ -158,7 +158,7 @@ record ClassCache(Optional<Path> folder) {
             } else {
                 kind.keepLatest("", MAX_JDK_FILES);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the next command instruments them again
             return;
         }

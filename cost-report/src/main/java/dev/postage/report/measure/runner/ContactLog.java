@@ -37,7 +37,7 @@ record ContactLog(List<Entry> entries) {
                     .filter(parts -> parts.length == 2)
                     .map(parts -> new Entry(parts[0], parts[1]))
                     .toList());
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return new ContactLog(List.of());
         } catch (IOException e) {
             throw new LaunchException("cannot read " + file + ": " + e.getMessage());
@@ -63,7 +63,7 @@ record ContactLog(List<Entry> entries) {
         for (String file : details("temporary")) {
             try {
                 TempFolder.removeAll(directory.resolve(file));
-            } catch (InvalidPathException e) {
+            } catch (InvalidPathException _) {
                 // this JVM's locale cannot express the name, which is no reason to lose the measurement
             }
         }

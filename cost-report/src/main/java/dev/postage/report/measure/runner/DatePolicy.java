@@ -97,7 +97,7 @@ final class DatePolicy {
             return recent.in(file)
                     ? Optional.of("reads a recent date from " + ContactLog.lastName(name))
                     : Optional.empty();
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             return Optional.empty();
         }
     }

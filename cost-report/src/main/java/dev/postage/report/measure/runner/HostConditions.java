@@ -50,7 +50,7 @@ final class HostConditions {
             return Files.isReadable(HOST)
                     ? Files.readString(HOST)
                     : InetAddress.getLocalHost().getHostName();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // an unknown name is recorded as empty
             return "";
         }

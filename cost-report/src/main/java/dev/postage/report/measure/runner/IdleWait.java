@@ -112,7 +112,7 @@ final class IdleWait {
     void await(long n) throws LaunchException, InterruptedException {
         sent += n;
         List<State> states = poll(n);
-        State now = states.get(states.size() - 1);
+        State now = states.getLast();
         boolean draining = isDraining(states);
         if (n > 1 && !reachedRow(now, n) && !causedWork(states, n)) {
             throw service.failure("the load reached no endpoint or listener, and the service did no more than when it"
@@ -153,7 +153,7 @@ final class IdleWait {
         int handlersQuiet = 0;
         while (quiet < (n > 0 && expectsMore(states, n) ? PATIENT_POLLS : QUIET_POLLS) || handlersQuiet < QUIET_POLLS) {
             Thread.sleep(POLL_MS);
-            State last = states.get(states.size() - 1);
+            State last = states.getLast();
             State now = read(service.snapshot(counts, SnapshotRequest.ROWS));
             states.add(now);
             List<String> active = now.changed(last, HandledRequests::isGuessed).toList();
@@ -176,7 +176,7 @@ final class IdleWait {
     }
 
     private boolean expectsMore(List<State> states, long n) {
-        State now = states.get(states.size() - 1);
+        State now = states.getLast();
         return now.busy()
                 || isDraining(states)
                 || (n > 1
@@ -191,7 +191,7 @@ final class IdleWait {
     }
 
     private boolean reachedRow(State now, long n) {
-        return now.changed(before, row -> true)
+        return now.changed(before, _ -> true)
                 .anyMatch(name -> !now.row(name).isGuessed()
                         || (!timers.contains(name) && RowRules.mayBeInStep(requests(now, name), n)));
     }
@@ -211,9 +211,9 @@ final class IdleWait {
 
     /** Whether the service has done more than twice what it would have done at the pace of the second half of the wait. */
     private static boolean causedWork(List<State> states, long n) {
-        State first = states.get(0);
+        State first = states.getFirst();
         State middle = states.get(states.size() / 2);
-        State last = states.get(states.size() - 1);
+        State last = states.getLast();
         double idle = (double) (last.instructions() - middle.instructions())
                 * (last.timeNs() - first.timeNs())
                 / Math.max(1, last.timeNs() - middle.timeNs());

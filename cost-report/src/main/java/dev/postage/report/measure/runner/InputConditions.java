@@ -79,7 +79,7 @@ final class InputConditions {
             LineNumberReader lines = new LineNumberReader(text);
             lines.transferTo(Writer.nullWriter());
             return lines.getLineNumber() + (lines.getLineNumber() == 1 ? " line" : " lines");
-        } catch (CharacterCodingException e) {
+        } catch (CharacterCodingException _) {
             // a binary key has line breaks by chance
             return Redaction.HIDDEN;
         }

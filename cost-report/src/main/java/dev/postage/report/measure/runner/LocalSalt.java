@@ -37,7 +37,7 @@ final class LocalSalt {
                 OutputFile.write(file, fresh);
             }
             return Files.readString(file);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the result is then never found again, which only costs time
             return fresh;
         }

@@ -35,7 +35,7 @@ public record ProgramClassCache(ChildJvm jvm, ScenarioPlan plan, Path instrument
                     && (!Files.exists(restored()) || Files.mismatch(restored(), instrumented) >= 0)) {
                 ClassCache.of(jvm.environment()).store(ClassCache.Key.ofProgram(jvm, plan), instrumented);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the next command instruments them again
             return;
         }

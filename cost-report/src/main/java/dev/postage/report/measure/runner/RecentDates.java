@@ -62,7 +62,7 @@ record RecentDates(Instant now) {
             return in(String.valueOf(file.getFileName()))
                     || in(text(open, 0))
                     || (open.length() > SEARCHED && in(text(open, open.length() - SEARCHED)));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // then the program could not read it either
             return false;
         }
@@ -110,7 +110,7 @@ record RecentDates(Instant now) {
     private boolean isRecent(String day, DateTimeFormatter format) {
         try {
             return isRecent(LocalDate.parse(day, format).atStartOfDay().toInstant(ZoneOffset.UTC));
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             return false;
         }
     }

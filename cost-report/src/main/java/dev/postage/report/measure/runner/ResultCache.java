@@ -54,7 +54,7 @@ public final class ResultCache {
             Files.setLastModifiedTime(own, FileTime.from(Instant.now()));
             projects.keepLatest("", MAX_PROJECTS);
             return Optional.of(own);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }
@@ -78,7 +78,7 @@ public final class ResultCache {
                 }
             }
             return Optional.empty();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }
@@ -95,7 +95,7 @@ public final class ResultCache {
                     folder.get().keepBytes(MAX_BYTES);
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the next command measures again
             return;
         }

@@ -41,7 +41,7 @@ public record RunObservations(Optional<String> date, List<String> randomClasses,
      */
     public String hints(List<String> lastLines, boolean inTest) {
         return date.filter(Observations.FIXED::equals)
-                        .flatMap(fixed -> ClockHint.of(lastLines, inTest))
+                        .flatMap(_ -> ClockHint.of(lastLines, inTest))
                         .orElse("")
                 + seedHint();
     }
@@ -50,7 +50,7 @@ public record RunObservations(Optional<String> date, List<String> randomClasses,
         if (randomClasses.isEmpty() || !reachedOut) {
             return "";
         }
-        return "; it draws the same random numbers in every run, in " + randomClasses.get(0)
+        return "; it draws the same random numbers in every run, in " + randomClasses.getFirst()
                 + (randomClasses.size() > 1 ? " and other classes" : "")
                 + ". If it stores them as IDs, they will collide: add " + FRESH_SEEDS + " to its JVM options";
     }

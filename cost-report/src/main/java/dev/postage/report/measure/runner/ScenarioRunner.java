@@ -356,7 +356,7 @@ public final class ScenarioRunner {
                     plan,
                     program,
                     Optional.of(shared.jdk(plan.rules().clock())));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             throw new LaunchException(
                     FailureReason.kind(lastLines),
                     name + " exited normally, but the agent wrote no counts: "

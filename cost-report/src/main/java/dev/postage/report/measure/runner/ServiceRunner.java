@@ -92,7 +92,7 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
      */
     public List<ServiceSnapshot> runWithDumps(ScenarioPlan plan, List<Step> steps, Path dumps)
             throws LaunchException, InterruptedException {
-        return runWith(List.of("dumps=" + dumps), plan, steps, Optional.of(dumps), warning -> {});
+        return runWith(List.of("dumps=" + dumps), plan, steps, Optional.of(dumps), _ -> {});
     }
 
     /**
@@ -105,7 +105,7 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
             throws LaunchException, InterruptedException {
         List<String> options = new ArrayList<>(List.of("tree=on", "apart=off"));
         lineClasses.forEach(name -> options.add("lines=" + name));
-        return whileRunning(plan, options, (service, program) -> {
+        return whileRunning(plan, options, (service, _) -> {
             service.load(n, new Step(n, SnapshotRequest.ALL).sizeIn(plan.sizes()));
             service.stop();
             try {

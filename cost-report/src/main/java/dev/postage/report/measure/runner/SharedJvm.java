@@ -109,7 +109,7 @@ final class SharedJvm implements AutoCloseable {
         files.deleteInstrumented();
         try {
             return outcome.equals("passed") ? Optional.of(read(test, deliveries)) : Optional.empty();
-        } catch (IOException | RunException e) {
+        } catch (IOException | RunException _) {
             // a JVM of the test's own will run into the same problem, and explain it
             return Optional.empty();
         }

@@ -46,7 +46,7 @@ final class SharedJvmPlan {
         test.rules().inside().forEach(method -> options.add("inside=" + method));
         String agent = options.stream().map(option -> option.replace(",", ",,")).collect(Collectors.joining(","));
         List<String> words = test.program().words();
-        return Stream.of(agent, words.get(words.size() - 3), Long.toString(deliveries), words.get(words.size() - 1))
+        return Stream.of(agent, words.get(words.size() - 3), Long.toString(deliveries), words.getLast())
                 .map(word -> URLEncoder.encode(word, StandardCharsets.UTF_8))
                 .collect(Collectors.joining(" "));
     }

@@ -56,7 +56,7 @@ public final class SharedJvms {
                 end(jvm);
             }
             return run;
-        } catch (ProcessException e) {
+        } catch (ProcessException _) {
             ContactLog contacts = jvm.value().contacts();
             boolean lackedRealDate = !realDate && contacts.halted();
             end(jvm);

@@ -40,7 +40,7 @@ public final class SharedRunState {
             jdk(plan.rules().clock());
             classPathDigest(plan.program());
             codeEntries(plan);
-        } catch (LaunchException | IOException e) {
+        } catch (LaunchException | IOException _) {
             // the run tries again, and reports the failure with the scenario's name
         }
     }

@@ -85,11 +85,11 @@ final class WaitingJvms {
      * @throws LaunchException if it cannot be started
      */
     Jvm take(RunOrder order) throws LaunchException, InterruptedException {
-        if (!waiting.isEmpty() && nanoTime.getAsLong() - waiting.get(0).startedNs() > MAX_WAIT.toNanos()) {
+        if (!waiting.isEmpty() && nanoTime.getAsLong() - waiting.getFirst().startedNs() > MAX_WAIT.toNanos()) {
             end();
         }
         prepare(List.of(order));
-        return waiting.remove(0);
+        return waiting.removeFirst();
     }
 
     /**

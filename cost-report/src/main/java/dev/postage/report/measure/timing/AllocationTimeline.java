@@ -77,7 +77,7 @@ record AllocationTimeline(List<Reading> readings) {
 
     /** The time between the first and the last reading, in nanoseconds. */
     long lastedNs() {
-        return last().timeNs() - readings.get(0).timeNs();
+        return last().timeNs() - readings.getFirst().timeNs();
     }
 
     long endNs() {
@@ -85,7 +85,7 @@ record AllocationTimeline(List<Reading> readings) {
     }
 
     private Reading last() {
-        return readings.get(readings.size() - 1);
+        return readings.getLast();
     }
 
     /**
@@ -97,7 +97,7 @@ record AllocationTimeline(List<Reading> readings) {
     long doneNs(AllocationTimeline shorter, long more) {
         boolean messagesAllocate = bytes() - shorter.bytes() >= more * SMALLEST_OBJECT;
         if (!messagesAllocate) {
-            return readings.get(0).timeNs() + Math.min(shorter.lastedNs(), lastedNs());
+            return readings.getFirst().timeNs() + Math.min(shorter.lastedNs(), lastedNs());
         }
         return readings.stream()
                 .filter(reading -> reading.bytes() >= shorter.bytes())

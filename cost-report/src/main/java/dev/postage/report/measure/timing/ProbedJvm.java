@@ -69,7 +69,7 @@ final class ProbedJvm implements Stopwatch {
             }
             Files.delete(totals);
             return usage;
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw new LaunchException("the JVM ended without reporting its time, as it does after Runtime.halt");
         }
     }

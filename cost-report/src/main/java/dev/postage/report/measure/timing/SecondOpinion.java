@@ -44,7 +44,7 @@ public final class SecondOpinion {
             Optional<Measured> measured = report.measured(plan.name());
             if (measured.isPresent()) {
                 listener.scenarioBegins("timing " + plan.name(), plans.indexOf(plan) + 1, plans.size());
-                long messages = measured.get().costs().runs().get(0).size().asked();
+                long messages = measured.get().costs().runs().getFirst().size().asked();
                 Timing timing = Timings.of(plan, time(new Subject(plan, messages)), Optional.empty());
                 timings.add(withTypes(timing, plan, measured.get()));
             }

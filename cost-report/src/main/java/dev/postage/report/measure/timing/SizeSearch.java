@@ -114,6 +114,6 @@ final class SizeSearch {
     }
 
     private Usage last() {
-        return runs.get(runs.size() - 1);
+        return runs.getLast();
     }
 }

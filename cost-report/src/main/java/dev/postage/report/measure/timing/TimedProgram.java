@@ -71,7 +71,7 @@ public final class TimedProgram {
 
     /** The means over all pairs; empty after a failure. */
     Optional<Timing.Side> figures() {
-        return sizes.filter(chosen -> failure.isEmpty())
+        return sizes.filter(_ -> failure.isEmpty())
                 .map(chosen -> new Timing.Side(
                         Intervals.mean(processorNs()),
                         Intervals.mean(elapsedNs()),

@@ -55,7 +55,7 @@ public final class InstructionWork {
         shares.accept(Work.TYPE_CHECK, mix.share(Kind.TYPE_CHECK));
         // inlining saves none of the above, and most of the rest
         ObjIntConsumer<Work> rest = mix.shape() == InstructionMix.Shape.ACCESSOR
-                ? (work, share) -> shares.accept(Work.ACCESSOR, share)
+                ? (_, share) -> shares.accept(Work.ACCESSOR, share)
                 : shares;
         rest.accept(Work.MOVE, mix.moves());
         rest.accept(Work.ARITHMETIC, mix.share(Kind.ARITHMETIC));

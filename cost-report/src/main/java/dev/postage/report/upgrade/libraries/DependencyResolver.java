@@ -71,7 +71,7 @@ record DependencyResolver(Maven maven, Path folder, Cleanup cleanup) {
             throws LaunchException, InterruptedException {
         return resolve(
                 each(boms, bom -> xml(bom, "<type>pom</type><scope>import</scope>")),
-                each(jars, jar -> xml(jar, jar.equals(jars.get(0)) && boms.isEmpty() ? "" : exclusions(excluded)))
+                each(jars, jar -> xml(jar, jar.equals(jars.getFirst()) && boms.isEmpty() ? "" : exclusions(excluded)))
                         + each(boms, bom -> xml(bom, "<type>pom</type>")));
     }
 

@@ -45,7 +45,7 @@ final class ReleaseIndex {
         if (newest.lacksFile()) {
             return;
         }
-        Jar pom = newest.required("the list of releases of " + library).get(0);
+        Jar pom = newest.required("the list of releases of " + library).getFirst();
         Library current =
                 pom.library().group().isEmpty() ? library : pom.library().withClassifier(library.classifier());
         read(library, current.equals(library) ? pom.file().getParent().getParent() : folder(library, pom));

@@ -47,9 +47,9 @@ public record Bisection(ReleaseMeasurements releases, Steps steps) {
      * @throws LaunchException if the first or last release cannot be measured, or if they cost the same
      */
     public Found among(List<String> all, Optional<MetricId> asked) throws LaunchException, InterruptedException {
-        releases.measureBoth(all.get(0), all.get(all.size() - 1));
-        MeasuredRelease lowest = releases.release(all.get(0));
-        MeasuredRelease highest = releases.release(all.get(all.size() - 1));
+        releases.measureBoth(all.getFirst(), all.getLast());
+        MeasuredRelease lowest = releases.release(all.getFirst());
+        MeasuredRelease highest = releases.release(all.getLast());
         MetricId metric = asked.orElseGet(() -> MostChanged.between(lowest.cost(), highest.cost()));
         requireMeasured(lowest, metric);
         requireMeasured(highest, metric);

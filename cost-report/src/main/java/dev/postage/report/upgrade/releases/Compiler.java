@@ -79,7 +79,7 @@ public record Compiler(Path home, Path directory) {
                 .takeWhile(line -> line.startsWith(" "))
                 .limit(MOST_DETAILS)
                 .map(line -> line.strip().replaceAll("\\s+", " "));
-        return Stream.concat(Stream.of(lines.get(0)), details).collect(Collectors.joining("; "));
+        return Stream.concat(Stream.of(lines.getFirst()), details).collect(Collectors.joining("; "));
     }
 
     private List<String> files(List<String> sources) throws LaunchException {

@@ -46,7 +46,7 @@ final class GeneratedCode {
                     return Optional.of(file);
                 }
             }
-        } catch (IOException unreadable) {
+        } catch (IOException _) {
             // the program cannot load these classes either, and its run reports that
         }
         return Optional.empty();

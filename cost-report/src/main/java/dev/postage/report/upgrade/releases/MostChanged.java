@@ -41,7 +41,7 @@ final class MostChanged {
             return distance / Math.max(1, before.difference());
         }
         // these are often zero on one side, so a change is measured against the floor of the default limit
-        double floor = DefaultLimit.current(List.of(metric)).get(0).floor().doubleValue() * before.messages();
+        double floor = DefaultLimit.current(List.of(metric)).getFirst().floor().doubleValue() * before.messages();
         return distance / Math.max(Math.max(1, floor), (double) Math.min(before.difference(), after.difference()));
     }
 }

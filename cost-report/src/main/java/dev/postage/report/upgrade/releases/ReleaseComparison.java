@@ -53,7 +53,7 @@ public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, D
         SideMeter meter = releases.meter();
         RunSeries repeat =
                 SideMeter.quickestSeries(present.plan(), meter.messages().deliveries());
-        Judged judged = new TwoSides(meter, side -> repeat, side(releases, old), side(releases, present), limits)
+        Judged judged = new TwoSides(meter, _ -> repeat, side(releases, old), side(releases, present), limits)
                 .compare(old.cost(), present.cost(), ChangedPackages.between(old.jars(), present.jars()));
         List<String> notes = new ArrayList<>();
         threads.note().ifPresent(notes::add);

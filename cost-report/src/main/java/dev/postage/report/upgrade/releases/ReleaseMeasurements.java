@@ -123,7 +123,7 @@ public final class ReleaseMeasurements {
     /** Whether a release was measured with the current number of messages, which an expensive release may have lowered since. */
     boolean isCurrent(MeasuredRelease release) {
         List<Long> deliveries = meter.messages().deliveries();
-        return release.cost().runs().upper().n() == deliveries.get(deliveries.size() - 1);
+        return release.cost().runs().upper().n() == deliveries.getLast();
     }
 
     /**
@@ -144,7 +144,7 @@ public final class ReleaseMeasurements {
         JarChanges changes = new JarChanges(jars(before), jars(after));
         // the library comes first on the class path, under its new name if it was relocated
         List<String> named =
-                List.of(jars(before).get(0).artifact(), jars(after).get(0).artifact());
+                List.of(jars(before).getFirst().artifact(), jars(after).getFirst().artifact());
         List<String> all = new ArrayList<>(changes.notes());
         all.addAll(notes);
         return Differences.of(changes.list(named::contains), all);

@@ -51,7 +51,7 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
                 .findFirst();
         Ceiling amount = new Ceiling(BigDecimal.ZERO, new BigDecimal(words.group(3)), metric, Complexity.CONSTANT);
         return parseShortForm(commit, words.group(1) + (words.group(2) == null ? " +0%" : ""))
-                .filter(line -> metric.isPresent() || words.group(4).equalsIgnoreCase(Ceiling.ANY_METRIC))
+                .filter(_ -> metric.isPresent() || words.group(4).equalsIgnoreCase(Ceiling.ANY_METRIC))
                 .map(line -> new AcceptLine(commit, line.cause, line.ceiling.max(amount)));
     }
 
@@ -103,7 +103,7 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
         for (int i = 1; i < names.size(); i++) {
             String name = names.get(i);
             boolean sameClass = owner(name).equals(owner(names.get(i - 1)));
-            String longer = lists.get(lists.size() - 1)
+            String longer = lists.getLast()
                     + SEPARATOR
                     + (sameClass ? name.substring(owner(name).length()) : name);
             if (longer.length() <= room) {
@@ -123,7 +123,7 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
     List<String> causes() {
         List<String> all = new ArrayList<>(List.of(cause));
         for (String item : cause.split(SEPARATOR, -1)) {
-            all.add(item.startsWith("#") ? owner(all.get(all.size() - 1)) + item : item);
+            all.add(item.startsWith("#") ? owner(all.getLast()) + item : item);
         }
         return all;
     }

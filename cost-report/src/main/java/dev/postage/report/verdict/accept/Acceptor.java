@@ -47,17 +47,17 @@ public final class Acceptor {
         for (int position = 0; position < lines.size(); position++) {
             for (String name : lines.get(position).causes()) {
                 bySpelling
-                        .computeIfAbsent(AcceptLine.plain(name), any -> new ArrayList<>())
+                        .computeIfAbsent(AcceptLine.plain(name), _ -> new ArrayList<>())
                         .add(position);
                 byUpgrade
-                        .computeIfAbsent(upgrade.apply(name), any -> new ArrayList<>())
+                        .computeIfAbsent(upgrade.apply(name), _ -> new ArrayList<>())
                         .add(position);
             }
         }
         Map<String, List<Excess>> grouped = new LinkedHashMap<>();
         growth.forEach(excess -> causes(excess)
                 .forEach(cause ->
-                        grouped.computeIfAbsent(cause, any -> new ArrayList<>()).add(excess)));
+                        grouped.computeIfAbsent(cause, _ -> new ArrayList<>()).add(excess)));
         // a cause that comes after others were accepted gets a line of its own
         grouped.keySet().stream()
                 .collect(Collectors.groupingBy(cause -> covering(cause, grouped.get(cause))))
@@ -76,7 +76,7 @@ public final class Acceptor {
         if (!causes.stream().allMatch(Acceptance::accepted)) {
             return Optional.empty();
         }
-        return causes.get(0).given().map(given -> Waiver.ACCEPTED.applyTo(excess.check(), given.commit()));
+        return causes.getFirst().given().map(given -> Waiver.ACCEPTED.applyTo(excess.check(), given.commit()));
     }
 
     /** Whether a contributor takes the blame from a cause. If only the cause has a line, the contributor came later. */
@@ -131,7 +131,7 @@ public final class Acceptor {
                             suggested.written(checks),
                             given,
                             largest,
-                            Optional.of(group.get(0)).filter(first -> !first.equals(cause))));
+                            Optional.of(group.getFirst()).filter(first -> !first.equals(cause))));
         }
     }
 
@@ -142,7 +142,7 @@ public final class Acceptor {
                         .anyMatch(line -> excess.causes().stream().noneMatch(line::names));
         return byRow
                 ? Stream.of(excess.row())
-                : excess.causes().stream().map(cause -> leaders.computeIfAbsent(upgrade.apply(cause), any -> cause));
+                : excess.causes().stream().map(cause -> leaders.computeIfAbsent(upgrade.apply(cause), _ -> cause));
     }
 
     private Stream<AcceptLine> linesFor(String name) {

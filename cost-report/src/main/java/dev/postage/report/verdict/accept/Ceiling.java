@@ -78,7 +78,7 @@ public record Ceiling(BigDecimal percent, BigDecimal amount, Optional<MetricType
                 .map(Ceiling::metric)
                 .distinct()
                 .toList();
-        Optional<MetricType> only = metrics.size() == 1 ? metrics.get(0) : Optional.empty();
+        Optional<MetricType> only = metrics.size() == 1 ? metrics.getFirst() : Optional.empty();
         return new Ceiling(percent.max(other.percent), amount.max(other.amount), only, worse);
     }
 

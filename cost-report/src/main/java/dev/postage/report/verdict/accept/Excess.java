@@ -28,7 +28,7 @@ public record Excess(String row, List<String> causes, MetricId metric, LimitChec
     /** Describes growth outside the rows of a suite. */
     public static Excess of(LargeGrowth growth) {
         // This work is as noisy as a scenario's background, whatever the metric
-        Limit limit = Limit.defaultsFor(List.of(BackgroundCost.METRIC)).get(0);
+        Limit limit = Limit.defaultsFor(List.of(BackgroundCost.METRIC)).getFirst();
         return new Excess(
                 "background threads",
                 growth.site()

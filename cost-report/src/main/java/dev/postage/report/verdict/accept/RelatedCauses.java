@@ -22,7 +22,7 @@ final class RelatedCauses {
         List<String> listable = causes.stream().filter(AcceptLine::canList).toList();
         Map<Excess, List<String>> byExcess = new HashMap<>();
         listable.forEach(cause -> growth.get(cause)
-                .forEach(excess -> byExcess.computeIfAbsent(excess, any -> new ArrayList<>())
+                .forEach(excess -> byExcess.computeIfAbsent(excess, _ -> new ArrayList<>())
                         .add(cause)));
         Map<String, String> group = new HashMap<>();
         causes.forEach(cause -> group.put(cause, cause));
@@ -32,7 +32,7 @@ final class RelatedCauses {
                         alike(listable.stream().filter(cause -> cause.contains("#")), "$2"))
                 .flatMap(links -> links)
                 .forEach(linked ->
-                        linked.forEach(cause -> group.put(leader(cause, group), leader(linked.get(0), group))));
+                        linked.forEach(cause -> group.put(leader(cause, group), leader(linked.getFirst(), group))));
         return List.copyOf(causes.stream()
                 .collect(Collectors.groupingBy(cause -> leader(cause, group)))
                 .values());

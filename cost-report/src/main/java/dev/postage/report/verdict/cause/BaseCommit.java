@@ -43,7 +43,7 @@ public record BaseCommit(
     @Override
     public long mainSaving(JudgedTest row) {
         TestCost cost = row.cost();
-        Map<MethodKey, MethodCost> now = cost.costsOf(any -> true);
+        Map<MethodKey, MethodCost> now = cost.costsOf(_ -> true);
         Optional<Map<MethodKey, Counts>> before = costsIn(cost);
         if (before.isEmpty() || now.isEmpty()) {
             return Long.MAX_VALUE;

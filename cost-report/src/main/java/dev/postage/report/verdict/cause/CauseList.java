@@ -33,7 +33,7 @@ final class CauseList {
     }
 
     void add(JudgedTest row, Attribution attribution, List<ChangeCost> costs) {
-        groups.computeIfAbsent(subject(attribution.cause()), key -> new ArrayList<>())
+        groups.computeIfAbsent(subject(attribution.cause()), _ -> new ArrayList<>())
                 .add(new Entry(row, attribution));
         costs.stream()
                 .filter(ChangeCost::isLibrary)
@@ -66,17 +66,17 @@ final class CauseList {
 
     private GrowthCause cause(List<Entry> entries) {
         List<Attribution> all = entries.stream().map(Entry::attribution).toList();
-        Object subject = subject(all.get(0).cause());
+        Object subject = subject(all.getFirst().cause());
         List<CodeChange> family = all.stream()
                 .flatMap(each -> Stream.concat(Stream.of(each.cause()), each.others().stream()))
                 .filter(change -> subject(change).equals(subject))
                 .distinct()
                 .sorted(Comparator.comparingLong(change -> -growthOfJars.getOrDefault(change, 0L)))
                 .toList();
-        Set<CodeChange> shared = new LinkedHashSet<>(all.get(0).others());
+        Set<CodeChange> shared = new LinkedHashSet<>(all.getFirst().others());
         all.forEach(each -> shared.retainAll(Set.copyOf(each.others())));
         return new GrowthCause(
-                family.get(0),
+                family.getFirst(),
                 entries.stream()
                         .map(entry -> OwnGrowth.of(entry.row()))
                         .sorted(Comparator.comparingDouble(row -> -row.largestGrowth()))

@@ -56,7 +56,7 @@ final class GrowthElsewhere {
             it -> it.suite().rerun().missed(it.row().test()));
 
     static final Rule<GrownRow> ELSEWHERE =
-            new Rule<>("elsewhere", "Any other growth counts, and the report names the likeliest change.", it -> true);
+            new Rule<>("elsewhere", "Any other growth counts, and the report names the likeliest change.", _ -> true);
 
     private GrowthElsewhere() {}
 

@@ -63,7 +63,7 @@ public final class MeasuredRules {
                 || row.cost().isFailing()) {
             return Optional.empty();
         }
-        LimitCheck worst = Severity.ranked(row.grown()).get(0);
+        LimitCheck worst = Severity.ranked(row.grown()).getFirst();
         List<ChangeCost> inRow = withoutChecks(row);
         return GrowthShares.attribute(row, inRow, Optional.empty())
                 .map(Attribution::cause)
@@ -125,7 +125,7 @@ public final class MeasuredRules {
 
     /** If the edited lines run no SQL, more statements are more likely due to an association or an annotation. */
     private Attribution withMappingFirst(Attribution blamed, OwnGrowth row, List<ChangeCost> inRow) {
-        boolean moreSql = Severity.ranked(row.grown()).get(0).metric().type() == MetricType.SQL_STATEMENTS;
+        boolean moreSql = Severity.ranked(row.grown()).getFirst().metric().type() == MetricType.SQL_STATEMENTS;
         if (!moreSql
                 || inRow.stream()
                         .noneMatch(cost -> cost.change().equals(blamed.cause())

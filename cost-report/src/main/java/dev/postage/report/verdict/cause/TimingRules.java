@@ -90,7 +90,7 @@ final class TimingRules {
     private static double allowedFactor(GrowthSize size) {
         LimitProfile limits = size == GrowthSize.LARGE ? LimitProfile.SUITE : LimitProfile.STRICT;
         DefaultLimit limit =
-                DefaultLimit.of(limits, List.of(Metric.INSTRUCTIONS)).get(0);
+                DefaultLimit.of(limits, List.of(Metric.INSTRUCTIONS)).getFirst();
         return 1 + limit.percent().doubleValue() / 100;
     }
 

@@ -12,5 +12,5 @@ import java.util.function.Predicate;
  */
 public record UnreliableRows(
         Predicate<MethodKey> unfinishedThen, Predicate<MethodKey> unfinished, Predicate<MethodKey> unequalData) {
-    public static final UnreliableRows NONE = new UnreliableRows(row -> false, row -> false, row -> false);
+    public static final UnreliableRows NONE = new UnreliableRows(_ -> false, _ -> false, _ -> false);
 }

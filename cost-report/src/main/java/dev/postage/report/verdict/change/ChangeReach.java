@@ -59,20 +59,20 @@ public final class ChangeReach {
         for (int position = 0; position < changes.size(); position++) {
             CodeChange change = changes.get(position);
             String owner = change.key().className();
-            byMethod.computeIfAbsent(change.key(), key -> new ArrayList<>()).add(change);
+            byMethod.computeIfAbsent(change.key(), _ -> new ArrayList<>()).add(change);
             boolean ranOutside = code.executed().getOrDefault(change.key(), 0L)
                     > inTests.getOrDefault(change.key(), Counts.ZERO).instructions();
             if (!change.ofTests() && (ranOutside || isDeclarative(change))) {
                 indirect.add(change);
             }
             if (!change.ofTests() && isDeclarative(change)) {
-                declarations.computeIfAbsent(owner, name -> new ArrayList<>()).add(position);
+                declarations.computeIfAbsent(owner, _ -> new ArrayList<>()).add(position);
             }
             if (ranOutside || inTests.containsKey(change.key())) {
-                executed.computeIfAbsent(owner, name -> new ArrayList<>()).add(position);
+                executed.computeIfAbsent(owner, _ -> new ArrayList<>()).add(position);
             }
             if (affectsClass(change, ranOutside && (anySetUp || !inTests.containsKey(change.key())))) {
-                byClass.computeIfAbsent(owner, name -> new ArrayList<>()).add(change);
+                byClass.computeIfAbsent(owner, _ -> new ArrayList<>()).add(change);
             }
         }
         code.methods().forEach(method -> addAround(method, byClass));
@@ -112,7 +112,7 @@ public final class ChangeReach {
 
     /** The changes that can affect a test, each with what it cost there without its callees; zero if it did not run. */
     public Map<CodeChange, Counts> of(TestCost test) {
-        return byTest.computeIfAbsent(test.method(), key -> reachedBy(test));
+        return byTest.computeIfAbsent(test.method(), _ -> reachedBy(test));
     }
 
     private Map<CodeChange, Counts> reachedBy(TestCost test) {

@@ -17,9 +17,9 @@ public final class RenameDetector {
 
     /** Keys that identify a method, most reliable first. Two methods match if they alone share a key. */
     private static final List<BiFunction<MethodKey, Counts, String>> MATCH_KEYS = List.of(
-            (method, cost) -> method.className() + " " + withoutNumber(method.name()) + " " + method.descriptor(),
-            (method, cost) -> method.className() + " " + method.name(),
-            (method, cost) -> simpleName(method.className()) + " " + method.name() + " " + method.descriptor(),
+            (method, _) -> method.className() + " " + withoutNumber(method.name()) + " " + method.descriptor(),
+            (method, _) -> method.className() + " " + method.name(),
+            (method, _) -> simpleName(method.className()) + " " + method.name() + " " + method.descriptor(),
             (method, cost) -> method.className() + " " + method.descriptor() + " " + cost.exactPart(),
             (method, cost) -> method.name() + " " + method.descriptor() + " " + cost.exactPart());
 
@@ -51,9 +51,9 @@ public final class RenameDetector {
         groupBy(added, matchKey).forEach((shared, methods) -> {
             List<MethodKey> before = candidates.getOrDefault(shared, List.of());
             if (methods.size() == 1 && before.size() == 1) {
-                oldNames.put(methods.get(0), before.get(0));
-                added.remove(methods.get(0));
-                removed.remove(before.get(0));
+                oldNames.put(methods.getFirst(), before.getFirst());
+                added.remove(methods.getFirst());
+                removed.remove(before.getFirst());
             }
         });
     }
@@ -61,7 +61,7 @@ public final class RenameDetector {
     private static Map<String, List<MethodKey>> groupBy(
             SortedMap<MethodKey, Counts> methods, BiFunction<MethodKey, Counts, String> matchKey) {
         Map<String, List<MethodKey>> all = new TreeMap<>();
-        methods.forEach((method, cost) -> all.computeIfAbsent(matchKey.apply(method, cost), any -> new ArrayList<>())
+        methods.forEach((method, cost) -> all.computeIfAbsent(matchKey.apply(method, cost), _ -> new ArrayList<>())
                 .add(method));
         return all;
     }

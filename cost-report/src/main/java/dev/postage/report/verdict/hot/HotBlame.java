@@ -99,7 +99,7 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
                 accounts(onPath.stream().mapToDouble(this::shareOfEdit).sum());
         return onPath.stream()
                 .max(Comparator.comparingDouble(this::shareOfEdit))
-                .filter(method -> together)
+                .filter(_ -> together)
                 .map(this::causeIn);
     }
 
@@ -154,7 +154,7 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
         double own = metric.of(sample.after(method.key()).total())
                 - lines.values().stream().mapToDouble(it -> it).sum()
                 - ownBefore(method);
-        lineOfOwnWork(method).filter(any -> own > 0).ifPresent(line -> lines.merge(line, own, Double::sum));
+        lineOfOwnWork(method).filter(_ -> own > 0).ifPresent(line -> lines.merge(line, own, Double::sum));
         return lines;
     }
 

@@ -192,7 +192,7 @@ public final class HotRules {
 
     /** Whether a call with this mean cost may add so much more, without {@code --strict}. */
     public static boolean allows(Metric metric, Amount mean, long added) {
-        return allowance(Limit.defaultsFor(List.of(metric)).get(0), mean)
+        return allowance(Limit.defaultsFor(List.of(metric)).getFirst(), mean)
                 .permits(new Amount(mean.difference() + added * mean.messages(), mean.messages()));
     }
 

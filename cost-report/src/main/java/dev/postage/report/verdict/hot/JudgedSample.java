@@ -46,7 +46,7 @@ public record JudgedSample(HotSample sample, List<LimitCheck> broken, Optional<S
                 broken.add(check);
                 cause.ifPresent(causes::add);
             } else {
-                excuses.add(applying.get(0));
+                excuses.add(applying.getFirst());
             }
         }
         if (broken.isEmpty()) {

@@ -51,7 +51,7 @@ public final class LockLimits {
         }
         DefaultLimit shared = DefaultLimit.current(
                         List.of(MetricId.parse(SHARED).orElseThrow()))
-                .get(0);
+                .getFirst();
         return List.of(new DefaultLimit(locks, shared.percent(), shared.floor()));
     }
 

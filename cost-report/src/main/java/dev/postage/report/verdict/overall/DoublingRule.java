@@ -99,7 +99,7 @@ public final class DoublingRule {
         for (MethodKey caller : work.before().keySet()) {
             work.after(caller)
                     .callees()
-                    .forEach(name -> callers.computeIfAbsent(name, any -> new ArrayList<>())
+                    .forEach(name -> callers.computeIfAbsent(name, _ -> new ArrayList<>())
                             .add(caller));
         }
     }
@@ -165,7 +165,7 @@ public final class DoublingRule {
     private boolean tookOverWork(MethodKey method, MetricId metric) {
         String name = MethodCost.calledAs(method);
         Callers all = sums.computeIfAbsent(
-                Map.entry(name, metric), any -> sum(callers.getOrDefault(name, List.of()), method, metric));
+                Map.entry(name, metric), _ -> sum(callers.getOrDefault(name, List.of()), method, metric));
         Callers itself = sum(List.of(method), method, metric);
         return isMostOf(all.spent() - itself.spent(), work.after(method).total().instructions())
                 && !Shares.accountsFor((double) (all.growth() - itself.growth()), (double) growth(method, metric));
@@ -189,7 +189,7 @@ public final class DoublingRule {
                 .callees()
                 .map(callees::get)
                 .filter(namesakes ->
-                        namesakes != null && work.after(method).spentIn(namesakes.get(0)) > Math.max(0, added * 4 / 5))
+                        namesakes != null && work.after(method).spentIn(namesakes.getFirst()) > Math.max(0, added * 4 / 5))
                 .flatMap(List::stream)
                 .anyMatch(callee -> work.after(callee).spentIn(method) == 0
                         && metricOf(callee).isPresent()

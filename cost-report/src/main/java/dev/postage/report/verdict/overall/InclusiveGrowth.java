@@ -42,8 +42,8 @@ final class InclusiveGrowth {
         for (MeasuredLine line : now) {
             String caller = line.recorded().method();
             for (MethodKey callee : line.callees().keySet()) {
-                callees.computeIfAbsent(caller, absent -> new HashSet<>()).add(name(callee));
-                callers.computeIfAbsent(name(callee), absent -> new HashSet<>()).add(caller);
+                callees.computeIfAbsent(caller, _ -> new HashSet<>()).add(name(callee));
+                callers.computeIfAbsent(name(callee), _ -> new HashSet<>()).add(caller);
             }
         }
     }

@@ -71,7 +71,7 @@ public final class OutsideGrowth {
     public static Optional<OutsideWork> renewed(SavedSuite baseline, SuiteCost suite) {
         boolean whole = baseline.isMostlyIn(suite);
         if (baseline.outside().isEmpty() || suite.outside().isEmpty()) {
-            return baseline.outside().or(() -> suite.outside().filter(any -> whole));
+            return baseline.outside().or(() -> suite.outside().filter(_ -> whole));
         }
         OutsideWork before = baseline.outside().get();
         OutsideWork now = suite.outside().get();

@@ -25,7 +25,7 @@ public record ShardPolicy(List<ShardedModule> modules) {
 
     /** The user's limits that apply to nothing at all, given those that apply to nothing in each shard. */
     public static List<String> unmatchedLimits(List<List<String>> shards) {
-        return shards.get(0).stream()
+        return shards.getFirst().stream()
                 .filter(limit -> shards.stream().allMatch(unmatched -> unmatched.contains(limit)))
                 .toList();
     }

@@ -66,7 +66,7 @@ public final class EditedTests {
             if (!inShard && once.isEmpty()) {
                 once.add(work.get());
             }
-            return inShard || !new ComparedWork(once.get(0), method).isMostOfBothSides();
+            return inShard || !new ComparedWork(once.getFirst(), method).isMostOfBothSides();
         };
     }
 

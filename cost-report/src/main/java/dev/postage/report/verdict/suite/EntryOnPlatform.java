@@ -40,7 +40,7 @@ final class EntryOnPlatform {
                 entry.costs().figures().metrics());
         this.programNow = knownCode ? scaled(row.cost().outsideJdk(phase)) : Counts.ZERO;
         this.programBefore = entry.inJdk()
-                .filter(any -> knownCode)
+                .filter(_ -> knownCode)
                 .map(jdk -> entry.own().retaining(List.of()).minus(jdk))
                 .orElseGet(() -> programNow.combine(entry.own(), Math::min).retaining(List.of()));
     }

@@ -31,7 +31,7 @@ public record SameTestVerdict(JudgedSuite trial, Map<MethodKey, JudgedTest> repl
             MethodKey key = keyOf(old.method());
             rows.put(key, asToday(old));
             unchecked.compute(
-                    key, (same, edited) -> trial.coverage().unchecked().get(old.method()));
+                    key, (_, _) -> trial.coverage().unchecked().get(old.method()));
         }
         return today.explained(
                         today.tests().stream()

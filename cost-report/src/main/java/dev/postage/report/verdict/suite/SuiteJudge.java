@@ -36,7 +36,7 @@ public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> comman
     /** Checks the limits of each test. */
     public JudgedSuite judge(SuiteCost suite) {
         List<Fingerprint.Difference> differences = differences(suite);
-        Optional<SavedSuite> comparable = baseline.filter(saved -> differences.isEmpty());
+        Optional<SavedSuite> comparable = baseline.filter(_ -> differences.isEmpty());
         List<ScopedLimit> ofEndpoints = limitsOfEndpoints(suite);
         // most checks find no SQL or I/O on either side, and one instance serves them all
         Map<LimitCheck, LimitCheck> idle = new HashMap<>();

@@ -40,7 +40,7 @@ final class PathSums {
             MethodCounts counts = paths.at(i, Mark.Kind.EXIT);
             int method = counts.method() == PathCounts.LIMIT_REACHED ? counts.method() : methods[counts.method()];
             Node caller = paths.caller(i) < 0 ? root : found[paths.caller(i)];
-            found[i] = nodes.computeIfAbsent(new Call(caller, method), call -> new Node());
+            found[i] = nodes.computeIfAbsent(new Call(caller, method), _ -> new Node());
             found[i].cost = operation.apply(found[i].cost, RawCosts.of(counts));
         }
     }

@@ -158,7 +158,7 @@ public final class SnapshotDifference {
     private void subtractBackground() {
         laterService.background().forEach(row -> background.merge(row.name(), row.cost(), RawCosts::plus));
         for (ServiceCounts.Background row : earlierService.background()) {
-            background.computeIfPresent(row.name(), (name, cost) -> minus(cost, row.cost()));
+            background.computeIfPresent(row.name(), (_, cost) -> minus(cost, row.cost()));
         }
         background.values().removeIf(ZERO::equals);
     }
@@ -179,7 +179,7 @@ public final class SnapshotDifference {
                 Optional.empty(),
                 List.of(),
                 later.code()
-                        .filter(code -> !tests.isEmpty())
+                        .filter(_ -> !tests.isEmpty())
                         .map(code -> new CodeCounts(code.classFiles(), code.units(), details)
                                 .withResources(code.resources())),
                 Optional.of(service()));

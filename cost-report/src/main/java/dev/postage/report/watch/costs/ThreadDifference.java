@@ -38,9 +38,9 @@ final class ThreadDifference {
     private void apply(RawCounts counts, BinaryOperator<Cost> operation) {
         counts.methods().forEach(method -> indexes.putIfAbsent(method, indexes.size()));
         int[] methods = counts.methods().stream().mapToInt(indexes::get).toArray();
-        Snapshot last = counts.snapshots().get(counts.snapshots().size() - 1);
+        Snapshot last = counts.snapshots().getLast();
         for (ThreadCounts thread : last.threads()) {
-            Map<Integer, Cost> costs = byMethod.computeIfAbsent(group(thread.name()), name -> new TreeMap<>());
+            Map<Integer, Cost> costs = byMethod.computeIfAbsent(group(thread.name()), _ -> new TreeMap<>());
             for (MethodCounts method : thread.methods()) {
                 int index = methods[method.method()];
                 costs.put(index, operation.apply(costs.getOrDefault(index, RawCosts.ZERO), RawCosts.of(method)));

@@ -117,7 +117,7 @@ public final class PrometheusText {
         String name = "postage_" + suffix;
         String type = name.endsWith("_total") ? "counter" : "gauge";
         String head = "# HELP " + name + " " + help + "\n# TYPE " + name + " " + type + "\n";
-        families.computeIfAbsent(name, key -> new StringBuilder(head))
+        families.computeIfAbsent(name, _ -> new StringBuilder(head))
                 .append(name + "{" + labels + "} " + value + "\n");
     }
 

@@ -94,7 +94,7 @@ record TopRow(String name, Map<Column, String> cells, Map<TopOrder, BigDecimal> 
     private void putCosts(ServiceTotals.Row totals) {
         ServiceTotals.Runs runs = totals.typical();
         // SQL statements and HTTP calls count in full
-        putMeans(runs.total().minus(runs.oneTime().filter(key -> false)), runs.count());
+        putMeans(runs.total().minus(runs.oneTime().filter(_ -> false)), runs.count());
         if (totals.later().count() == 0) {
             inflated.addAll(List.of(Column.INSTRUCTIONS, Column.BYTES));
         } else {

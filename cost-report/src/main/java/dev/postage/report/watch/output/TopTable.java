@@ -90,7 +90,7 @@ public final class TopTable {
         if (!background.isEmpty()) {
             lines.add("");
             lines.add(line(
-                    column -> background.get(0).cell(column).isEmpty() ? "" : column.heading, "background per second"));
+                    column -> background.getFirst().cell(column).isEmpty() ? "" : column.heading, "background per second"));
             lines.addAll(rows(background, forBackground));
         }
         lines.add("");
@@ -103,7 +103,7 @@ public final class TopTable {
         List<String> lines = new ArrayList<>();
         rows.subList(0, shown).forEach(row -> lines.add(line(row::cell, row.name())));
         if (shown < rows.size()) {
-            lines.add(line(column -> "", "and " + Numbers.whole(rows.size() - shown) + " more"));
+            lines.add(line(_ -> "", "and " + Numbers.whole(rows.size() - shown) + " more"));
         }
         return lines;
     }

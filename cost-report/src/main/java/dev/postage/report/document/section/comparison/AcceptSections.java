@@ -43,7 +43,7 @@ public final class AcceptSections {
         List<String> lines = changes.stream()
                 .flatMap(each -> AcceptLine.written(
                         each.stream().map(Acceptance::cause).toList(),
-                        each.get(0).suggested(),
+                        each.getFirst().suggested(),
                         LineBreaks.COLUMNS)
                         .stream())
                 .map(PlainText::printable)

@@ -74,7 +74,7 @@ public final class ChangeSections {
         return measured.fresh()
                 .map(Fresh::changes)
                 .orElse(stored)
-                .filter(changes -> measured.before().isPresent());
+                .filter(_ -> measured.before().isPresent());
     }
 
     private static String baseline(Measured measured) {

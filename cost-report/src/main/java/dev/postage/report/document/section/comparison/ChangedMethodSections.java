@@ -246,7 +246,7 @@ public final class ChangedMethodSections {
                                 advice.rule(),
                                 code.className(),
                                 code.method().orElse("")))) {
-                    places.computeIfAbsent(advice.problem() + " " + advice.remedy(), any -> new ArrayList<>())
+                    places.computeIfAbsent(advice.problem() + " " + advice.remedy(), _ -> new ArrayList<>())
                             .add(code.file().orElse("") + ":" + advice.line());
                 }
             }

@@ -69,7 +69,7 @@ record ChangedMethodView(Result report) implements FindingView {
         }
         return method.doubled()
                 .map(metric ->
-                        metric == Metric.INSTRUCTIONS && method.costs().get(0).percent() >= 100
+                        metric == Metric.INSTRUCTIONS && method.costs().getFirst().percent() >= 100
                                 ? " costs " + new ChangedMethodWords(method).growth()
                                 : " has at least doubled its " + MetricWords.name(metric))
                 .orElse(" calls a mock for each item, which may be an N+1 query");

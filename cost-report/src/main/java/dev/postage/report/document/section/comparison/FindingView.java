@@ -24,13 +24,13 @@ public interface FindingView {
 
     /** A view for each kind that the report has, in the order of their sections. */
     static List<FindingView> of(Result report) {
-        return of(report, any -> true);
+        return of(report, _ -> true);
     }
 
     /** The same for the kinds of the chosen findings. */
     static List<FindingView> of(Result report, Predicate<Finding> chosen) {
         Finding.Visitor<FindingView> views = new Finding.Visitor<>(
-                any -> new HotView(report), any -> new QueryView(report), any -> new ChangedMethodView(report));
+                _ -> new HotView(report), _ -> new QueryView(report), _ -> new ChangedMethodView(report));
         Set<Class<?>> seen = new HashSet<>();
         return report.findings().stream()
                 .filter(finding -> chosen.test(finding) && seen.add(finding.getClass()))

@@ -34,7 +34,7 @@ public final class GainSections {
         if (gains.isEmpty()) {
             return Optional.empty();
         }
-        Measured first = gains.get(0);
+        Measured first = gains.getFirst();
         MetricId metric = fallen(first).orElseThrow();
         long before = first.before().orElseThrow().of(metric).difference();
         long percent = (before - first.steady().of(metric).difference()) * 100 / before;

@@ -35,7 +35,7 @@ public final class HistorySection {
         Content content = new Content().gap().add(table(Text.of("release"), releases));
         otherMetrics(releases).ifPresent(sentence -> content.gap().paragraph(sentence));
         // the note on the newest release stands for all
-        ThreadNotes.notes(releases).stream().reduce((older, newer) -> newer).ifPresent(content::paragraph);
+        ThreadNotes.notes(releases).stream().reduce((_, newer) -> newer).ifPresent(content::paragraph);
         List<String> legend = ExactnessFormatter.oneJvmMeanings(releases);
         if (!legend.isEmpty()) {
             content.gap().items(Tone.FAINT, legend);
@@ -77,7 +77,7 @@ public final class HistorySection {
         if (releases.measured().isEmpty()) {
             return Optional.empty();
         }
-        Measured newest = releases.measured().get(releases.measured().size() - 1);
+        Measured newest = releases.measured().getLast();
         List<String> parts = Stream.concat(
                         Stream.of(MetricFormatter.inWords(newest)).filter(words -> !words.isEmpty()),
                         TimeNotes.estimate(newest).map(time -> "estimated time " + time).stream())

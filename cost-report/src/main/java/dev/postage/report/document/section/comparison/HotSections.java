@@ -78,7 +78,7 @@ public final class HotSections {
         List<String> gaps = new ArrayList<>();
         for (HotMethod method : all) {
             if (method.isReached() && !method.fails() && !method.costs().isEmpty()) {
-                HotMethod.Cost worst = method.costs().get(0);
+                HotMethod.Cost worst = method.costs().getFirst();
                 addRow(table, method, worst, mark(method, worst), all);
             }
             if (method.isUnchecked()) {
@@ -163,8 +163,8 @@ public final class HotSections {
     private static List<String> notices(List<HotMethod> all, boolean inShard) {
         List<String> notices = new ArrayList<>();
         for (HotMethod method : all) {
-            if (!method.costs().isEmpty() && method.costs().get(0).notice().isPresent()) {
-                HotMethod.Cost worst = method.costs().get(0);
+            if (!method.costs().isEmpty() && method.costs().getFirst().notice().isPresent()) {
+                HotMethod.Cost worst = method.costs().getFirst();
                 boolean undecided = inShard && worst.rule().orElseThrow().equals(HotRules.FASTER_OVERALL.name());
                 notices.add(nameAmong(all, method) + " has grown in " + ShortNames.withoutPackage(worst.in())
                         + (undecided ? ". The merge fails that, unless " : ". That passes without --strict, because ")
@@ -241,7 +241,7 @@ public final class HotSections {
     }
 
     private static Text headline(HotMethod method, String name) {
-        HotMethod.Cost worst = method.costs().get(0);
+        HotMethod.Cost worst = method.costs().getFirst();
         long others = method.costs().stream().filter(HotMethod.Cost::fails).count() - 1;
         String changes = Stream.concat(worst.exceeded().stream(), Stream.of(Metric.INSTRUCTIONS))
                 .distinct()
@@ -269,7 +269,7 @@ public final class HotSections {
 
     /** The same for its first cause, on one line. */
     public static String summary(HotMethod method) {
-        return String.join(" ", sentences(method, method.costs().get(0)));
+        return String.join(" ", sentences(method, method.costs().getFirst()));
     }
 
     /** For the last line of a report, such as {@code 2 hot methods: 1 pass, 1 fail}. */
@@ -298,6 +298,6 @@ public final class HotSections {
         }
         return method.costs().isEmpty()
                 ? "not called"
-                : Standing.of(method.costs().get(0)).inSummary;
+                : Standing.of(method.costs().getFirst()).inSummary;
     }
 }

@@ -46,7 +46,7 @@ final class LimitOptions {
     private static List<String> continued(List<String> options) {
         List<String> lines = new ArrayList<>(options.subList(0, 1));
         for (String option : options.subList(1, options.size())) {
-            String last = lines.remove(lines.size() - 1);
+            String last = lines.removeLast();
             boolean fits = (last + " " + option + " \\").length() <= LineBreaks.COLUMNS;
             lines.addAll(fits ? List.of(last + " " + option) : List.of(last + " \\", option));
         }
@@ -63,7 +63,7 @@ final class LimitOptions {
         report.suites().stream()
                 .flatMap(suite -> suite.limits().stream())
                 .forEach(check -> check.asLimitCheck()
-                        .ifPresent(rows.computeIfAbsent(check.name(), name -> new ArrayList<>())::add));
+                        .ifPresent(rows.computeIfAbsent(check.name(), _ -> new ArrayList<>())::add));
         rows.values()
                 .forEach(checks -> checks.removeIf(check -> !check.limit().needsBaseline()
                         || (check.before().isEmpty() && check.classes().isEmpty())));

@@ -74,7 +74,7 @@ public final class QuerySections {
                     details.paragraph(remedy);
                 }
             }
-            return new Content().paragraph(headline(reads.get(0))).indented(details);
+            return new Content().paragraph(headline(reads.getFirst())).indented(details);
         });
     }
 

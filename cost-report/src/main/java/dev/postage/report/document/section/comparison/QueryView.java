@@ -24,7 +24,7 @@ record QueryView(Result report) implements FindingView {
                 .filter(QueryFinding::fails)
                 .map(query -> {
                     List<String> sentences = QuerySections.sentences(query.waste());
-                    return new Failure(query.waste().line().position(), String.join(" ", sentences), sentences.get(0));
+                    return new Failure(query.waste().line().position(), String.join(" ", sentences), sentences.getFirst());
                 });
     }
 

@@ -45,7 +45,7 @@ public final class Advice {
     /** No option sets the limit on a suite's background threads. */
     public static Optional<String> toAcceptRemainder(Result report) {
         return Optional.of("If this cost is intended, save the baseline again.")
-                .filter(any -> report.differences().isEmpty());
+                .filter(_ -> report.differences().isEmpty());
     }
 
     /** Empty if {@code AcceptSections} says it all. */

@@ -52,7 +52,7 @@ record Blame(Measured measured, Culprits culprits) {
         }
         Text introduction = Text.of(startup.compared() ? "At startup, " : "The likeliest line at startup: ");
         return new Content()
-                .paragraph(introduction.then(blame.text(startup.lines().get(0))));
+                .paragraph(introduction.then(blame.text(startup.lines().getFirst())));
     }
 
     /** One or two lines, and the call path of the first. Empty unless they are known to have grown. */
@@ -62,7 +62,7 @@ record Blame(Measured measured, Culprits culprits) {
         Content content = new Content();
         named.forEach(line -> {
             content.paragraph(text(line));
-            if (line.equals(named.get(0))) {
+            if (line.equals(named.getFirst())) {
                 List<String> below = line.callees().stream()
                         .dropWhile(name -> (line.description() + " ").contains(" " + name + " "))
                         .filter(name -> !waits || !LibraryCalls.isTransport(name))
@@ -98,7 +98,7 @@ record Blame(Measured measured, Culprits culprits) {
         Stream<LineCost> rivals = Stream.of(second, metric)
                 .flatMap(each -> MethodTables.largestFirst(ranked, LineCost::counts, each).stream()
                         .filter(line -> each.of(line.counts())
-                                > Math.max(0, each.of(ranked.get(0).counts()) / RIVAL_DIVISOR)));
+                                > Math.max(0, each.of(ranked.getFirst().counts()) / RIVAL_DIVISOR)));
         return Stream.concat(ranked.stream().limit(1), rivals)
                 .distinct()
                 .limit(2)

@@ -60,7 +60,7 @@ public final class Diagnosis {
 
     /** Whether the lines explain the headline. The sentence on a class may name a line far below the changed one. */
     private static boolean isAboutWork(Measured measured) {
-        LimitCheck worst = Breaches.ranked(measured).get(0);
+        LimitCheck worst = Breaches.ranked(measured).getFirst();
         boolean inLines = !measured.culprits().incomplete();
         return worst.classes().isPresent()
                 || (inLines && worst.limit().measure().id() == Metric.INSTRUCTIONS);

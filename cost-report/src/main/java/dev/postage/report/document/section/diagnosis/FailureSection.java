@@ -53,7 +53,7 @@ public final class FailureSection {
     }
 
     private static BigDecimal growth(Measured measured) {
-        LimitCheck worst = Breaches.ranked(measured).get(0);
+        LimitCheck worst = Breaches.ranked(measured).getFirst();
         return Severity.factor(worst.actual(), worst.before());
     }
 

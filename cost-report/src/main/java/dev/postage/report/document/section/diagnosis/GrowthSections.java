@@ -46,28 +46,28 @@ public final class GrowthSections {
         Map<Object, List<Text>> byCause = new LinkedHashMap<>();
         for (TestSuite suite : report.suites()) {
             String label = suite.label()
-                    .filter(any -> report.suites().size() > 1)
+                    .filter(_ -> report.suites().size() > 1)
                     .map(name -> name + ": ")
                     .orElse("");
             List<LargeGrowth> all = suite.checked().outside().stream()
                     .filter(growth -> growth.fails() == failing)
                     .toList();
             for (List<LargeGrowth> grown : GrowthFormatter.byPart(all)) {
-                LargeGrowth first = grown.get(0);
+                LargeGrowth first = grown.getFirst();
                 Object cause = List.of(first.part(), failing || first.site().isEmpty() ? label : first.site());
-                byCause.computeIfAbsent(cause, any -> new ArrayList<>()).add(item(label, grown));
+                byCause.computeIfAbsent(cause, _ -> new ArrayList<>()).add(item(label, grown));
             }
         }
         List<Text> items = new ArrayList<>();
         for (List<Text> same : byCause.values()) {
             String others = " It also affects " + PlainText.counted(same.size() - 1, "other suite") + ".";
-            items.add(same.size() == 1 ? same.get(0) : same.get(0).then(others));
+            items.add(same.size() == 1 ? same.getFirst() : same.getFirst().then(others));
         }
         return new Content().items(items);
     }
 
     private static Text item(String label, List<LargeGrowth> grown) {
-        return Text.of(label + GrowthFormatter.sentence(grown)).then(site(grown.get(0)));
+        return Text.of(label + GrowthFormatter.sentence(grown)).then(site(grown.getFirst()));
     }
 
     private static Text site(LargeGrowth growth) {

@@ -47,7 +47,7 @@ final class HiddenCosts {
         boolean leaks = MetricFormatter.broken(measured).stream()
                 .anyMatch(metric -> metric.type().isRetained());
         return measured.metricDetails().items().stream()
-                .filter(item -> leaks && LeakHolders.holders(measured).isEmpty())
+                .filter(_ -> leaks && LeakHolders.holders(measured).isEmpty())
                 .filter(item -> item.metric().type() == MetricType.RETAINED_OBJECTS
                         && item.item().equals(Class.class.getName()))
                 .map(item -> Text.of("Likely memory leak: each message leaves "

@@ -84,7 +84,7 @@ final class LeakHolders {
 
     private static Text path(List<Link> links) {
         int resume = links.size() > MAX_LINKS ? links.size() - MAX_LINKS + 1 : 1;
-        Text text = name(links.get(0)).then(resume > 1 ? " -> ..." : "");
+        Text text = name(links.getFirst()).then(resume > 1 ? " -> ..." : "");
         for (Link link : links.subList(resume, links.size())) {
             text = text.then(" -> ").then(name(link));
         }

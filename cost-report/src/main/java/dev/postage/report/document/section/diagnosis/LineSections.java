@@ -60,7 +60,7 @@ public final class LineSections {
             content.explanation(NO_LINES_IN_BASELINE);
         }
         measured.sourceLines()
-                .filter(all -> culprits.lines().isEmpty())
+                .filter(_ -> culprits.lines().isEmpty())
                 .flatMap(LineSections::whyNone)
                 .ifPresent(content::paragraph);
         return content;

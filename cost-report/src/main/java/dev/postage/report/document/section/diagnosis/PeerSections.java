@@ -68,7 +68,7 @@ public final class PeerSections {
 
     private static Text blocked(Measured measured, LimitCheck check) {
         boolean inHeadline =
-                Breaches.ranked(measured).get(0).limit().measure().id().type().isMeasured();
+                Breaches.ranked(measured).getFirst().limit().measure().id().type().isMeasured();
         String instead = check.before()
                 .map(before -> " instead of " + Durations.ofMicros(before))
                 .orElse("");

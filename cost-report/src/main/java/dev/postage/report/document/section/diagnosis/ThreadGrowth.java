@@ -47,7 +47,7 @@ public final class ThreadGrowth {
             measured.metricDetails()
                     .movement()
                     .flatMap(movement -> background(movement.higher()))
-                    .filter(any -> background(MetricFormatter.broken(measured)).isEmpty())
+                    .filter(_ -> background(MetricFormatter.broken(measured)).isEmpty())
                     .ifPresent(metric ->
                             content.subsection(measured.name(), new Content().paragraph(uncounted(measured, metric))));
         }

@@ -77,7 +77,7 @@ public final class UnjudgedSections {
                     .distinct()
                     .toList();
             lines.add(IncomparabilityFormatter.outdated(measures, baseline) + " Save it again with "
-                    + BaselineNotes.renewalOption(scenarios.get(0)) + ".");
+                    + BaselineNotes.renewalOption(scenarios.getFirst()) + ".");
         });
         return list("Outdated baseline", Tone.WARNING, new Content().items(Tone.PLAIN, lines));
     }

@@ -80,7 +80,7 @@ public final class BreakdownSection {
                 measured.judgement().grown().types().stream()
                         .map(type -> item(type.type(), type.now(), Optional.of(type.before()))));
         addMethods("Most expensive methods", causes.topMethods().stream().map(BreakdownSection::item));
-        MetricId.extras(MetricFormatter.primaryAnd(measured.metrics(), metric -> true))
+        MetricId.extras(MetricFormatter.primaryAnd(measured.metrics(), _ -> true))
                 .forEach(this::addMethodsWithMost);
         addTypes(
                 "Allocated types", causes.types().stream().map(type -> item(type.type(), type.now(), type.baseline())));
@@ -135,7 +135,7 @@ public final class BreakdownSection {
     private Cell cell(Item item, MetricId metric) {
         Amount now = perMessage(metric, item.now());
         Text change = item.before()
-                .filter(before -> !MetricFormatter.lacksBaseline(measured, metric))
+                .filter(_ -> !MetricFormatter.lacksBaseline(measured, metric))
                 // a method that ran but has no time in the baseline was priced with another table
                 .filter(before -> !metric.type().isTime() || metric.of(before) != 0 || before.equals(Counts.ZERO))
                 .map(before -> Cells.change(metric, now, perMessage(metric, before)))

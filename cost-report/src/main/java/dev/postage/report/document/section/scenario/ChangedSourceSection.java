@@ -62,7 +62,7 @@ public record ChangedSourceSection(Result report, Optional<Function<String, List
                 rows.put(line.line(), row(method, line, code));
             }
         }
-        ChangedMethod.Compared cost = method.costs().get(0);
+        ChangedMethod.Compared cost = method.costs().getFirst();
         String change = ChangedMethodWords.isSame(cost)
                 ? "the same number of instructions"
                 : new ChangedMethodWords(method).change(cost);
@@ -78,7 +78,7 @@ public record ChangedSourceSection(Result report, Optional<Function<String, List
     }
 
     private static Listings.Row row(ChangedMethod method, ChangedMethod.Line line, Optional<String> code) {
-        ChangedMethod.Totals all = method.costs().get(0).after();
+        ChangedMethod.Totals all = method.costs().getFirst().after();
         LongFunction<Cell> perCall =
                 total -> Cell.number(total == 0 ? "" : ChangedMethodWords.perCall(total, all.calls()));
         long percent = Math.min(100, 100 * line.instructions() / Math.max(1, all.instructions()));

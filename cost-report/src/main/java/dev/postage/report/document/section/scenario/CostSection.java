@@ -56,7 +56,7 @@ public final class CostSection {
         List<Long> messages =
                 report.measured().stream().map(Measured::messages).distinct().toList();
         String over =
-                messages.size() == 1 ? "averaged over " + PlainText.counted(messages.get(0), "message") : "on average";
+                messages.size() == 1 ? "averaged over " + PlainText.counted(messages.getFirst(), "message") : "on average";
         return messages.isEmpty() ? "" : over + SizeSections.atSize(report) + UnitNotes.title(report);
     }
 

@@ -52,7 +52,7 @@ final class MethodExcerpt {
                 .mapToInt(MethodExcerpt::indent)
                 .min()
                 .orElse(0);
-        shown.replaceAll((number, code) -> code.isBlank() ? "" : code.substring(margin));
+        shown.replaceAll((_, code) -> code.isBlank() ? "" : code.substring(margin));
         return shown;
     }
 

@@ -125,7 +125,7 @@ public final class OtherMetrics {
                         measured.metricDetails().items().stream()
                                 // a whole service adds up several endpoints, each of which may run a statement once
                                 .filter(item -> item.likelyNPlusOne() && !ServiceRows.sumsUpRows(report, measured))
-                                .filter(item -> !withAdvice || !isAdvised(measured))
+                                .filter(_ -> !withAdvice || !isAdvised(measured))
                                 .filter(item ->
                                         !MetricFormatter.broken(measured).contains(item.metric()))
                                 .toList(),

@@ -99,7 +99,7 @@ public final class SelfCheckSections {
         List<Coverage.Uncounted> failed = measured.coverage().failed();
         return failed.stream()
                 .findFirst()
-                .filter(first -> hasCompleteSteadyCost(measured))
+                .filter(_ -> hasCompleteSteadyCost(measured))
                 .map(first -> first.className().replaceFirst("\\(.*", "")
                         + (failed.size() > 1 ? " and " + (failed.size() - 1) + " more" : "")
                         + " could not be counted. Cold costs may be too low, but the cost per message is complete.");
@@ -110,7 +110,7 @@ public final class SelfCheckSections {
         return madeByVmPerMessage(measured)
                 .filter(bytes -> bytes.difference() >= notable)
                 // advice on the exception says more, and the self-checks still have the number
-                .filter(bytes -> measured.sourceLines().stream()
+                .filter(_ -> measured.sourceLines().stream()
                         .flatMap(lines -> lines.advice().stream())
                         .noneMatch(waste -> waste.rule().equals(WasteRule.ROUTINE_EXCEPTION.id())))
                 .map(bytes -> measured.name() + ": the JVM itself allocates another "

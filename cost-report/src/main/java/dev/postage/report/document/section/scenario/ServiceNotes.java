@@ -65,6 +65,6 @@ public final class ServiceNotes {
         }
         List<String> names = List.of(methods.split(" ", -1));
         return String.join(" and ", names) + " ran once per message. For a row with tighter limits, add --delivery '"
-                + names.get(0) + "'.";
+                + names.getFirst() + "'.";
     }
 }

@@ -58,7 +58,7 @@ public final class SourceIndex {
             byPackage
                     .computeIfAbsent(
                             dot < 0 ? "(default package)" : method.className().substring(0, dot),
-                            any -> new LinkedHashMap<>())
+                            _ -> new LinkedHashMap<>())
                     .putIfAbsent(method.name(), Text.of(new Text.Link(method.name(), "#" + method.id())));
         }
         List<Text> packages = new ArrayList<>();

@@ -102,7 +102,7 @@ public final class TimingSection {
         timed(
                 "bytes, really allocated",
                 side -> RangeFormatter.bytes(side.bytes()),
-                both -> both.bytesRatio().filter(ratio -> !both.before().allocatesNothing()));
+                both -> both.bytesRatio().filter(_ -> !both.before().allocatesNothing()));
         return table;
     }
 

@@ -68,7 +68,7 @@ public final class SizeDiagnosis {
         SizeDetails details = measured.scaling().get();
         List<WorseClass> worse = worseClasses(measured);
         Complexity price =
-                worse.isEmpty() ? Complexity.LOGARITHMIC : worse.get(0).curve().atLeast();
+                worse.isEmpty() ? Complexity.LOGARITHMIC : worse.getFirst().curve().atLeast();
         Predicate<Curve> wasWorse =
                 old -> old.formula().isPresent() && old.atLeast().isWorseThan(price);
         SizeSections.growing(details).stream()
@@ -99,7 +99,7 @@ public final class SizeDiagnosis {
 
     private static Optional<Curve> curve(Measured measured, LimitCheck check) {
         return measured.scaling()
-                .filter(details -> check.classes().isPresent())
+                .filter(_ -> check.classes().isPresent())
                 .flatMap(details -> details.curve(check.limit().measure().id()));
     }
 
@@ -111,7 +111,7 @@ public final class SizeDiagnosis {
         LimitCheck.Classes classes = check.classes().orElseThrow();
         String now = Formulas.name(classes);
         String expected = classes.before()
-                .filter(before -> check.limit().needsBaseline())
+                .filter(_ -> check.limit().needsBaseline())
                 .or(check.limit()::complexity)
                 .map(complexity -> " instead of " + Formulas.name(complexity))
                 .orElse("");
@@ -131,7 +131,7 @@ public final class SizeDiagnosis {
                         && 3
                                         * curve.contributors()
                                                 .lines()
-                                                .get(0)
+                                                .getFirst()
                                                 .term()
                                                 .coefficient()
                                                 .doubleValue()
@@ -166,7 +166,7 @@ public final class SizeDiagnosis {
         if (curve.contributors().methods().isEmpty()) {
             return Map.of("", Text.of(Formulas.of(curve)));
         }
-        Curve.MethodTerm part = curve.contributors().methods().get(0);
+        Curve.MethodTerm part = curve.contributors().methods().getFirst();
         String method = MethodNames.shortened(part.method());
         return Map.of(
                 method, Text.of(Formulas.term(metric, part.term()) + ", in ").thenCode(method));

@@ -186,6 +186,6 @@ public final class SizeSections {
     public static String atSize(Result report) {
         List<String> all =
                 report.measured().stream().map(SizeSections::atSize).distinct().toList();
-        return all.size() == 1 ? all.get(0) : "";
+        return all.size() == 1 ? all.getFirst() : "";
     }
 }

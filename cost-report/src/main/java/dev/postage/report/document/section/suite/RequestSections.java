@@ -94,7 +94,7 @@ final class RequestSections {
                         mean(row, Metric.BLOCKS),
                         mean(row, Metric.BYTES));
         operations.forEach(metric -> cells.numbers(mean(row, metric), max(row, metric)));
-        comparedWith().ifPresent(baseline -> cells.numbers(change(row)));
+        comparedWith().ifPresent(_ -> cells.numbers(change(row)));
         cells.add(Cell.text(name(row)));
     }
 
@@ -108,7 +108,7 @@ final class RequestSections {
     }
 
     private Optional<String> comparedWith() {
-        return suite.baseline().map(TestSuite.Comparison::name).filter(name -> !growth.isEmpty());
+        return suite.baseline().map(TestSuite.Comparison::name).filter(_ -> !growth.isEmpty());
     }
 
     private String change(Test row) {

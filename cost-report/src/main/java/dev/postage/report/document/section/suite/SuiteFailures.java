@@ -166,7 +166,7 @@ public final class SuiteFailures {
         for (TestSuite.Check check : suite.limits(Outcome.BROKEN)) {
             ChangedCode code = blamed.get(check.test());
             List<CheckRow> rows =
-                    code == null ? unexplained : explained.computeIfAbsent(code, key -> new ArrayList<>());
+                    code == null ? unexplained : explained.computeIfAbsent(code, _ -> new ArrayList<>());
             rows.add(tables.row(check, tables.label()));
         }
     }
@@ -176,7 +176,7 @@ public final class SuiteFailures {
         for (TestSuite suite : report.suites()) {
             suite.tests()
                     .forEach(test -> contributorsByTest
-                            .computeIfAbsent(test.name() + test.method().descriptor(), any -> new ArrayList<>())
+                            .computeIfAbsent(test.name() + test.method().descriptor(), _ -> new ArrayList<>())
                             .addAll(test.contributors()));
         }
         report.acceptances().stream().filter(Acceptance::accepted).forEach(each -> accepted.add(each.cause()));
@@ -204,7 +204,7 @@ public final class SuiteFailures {
         return new Content()
                 .gap()
                 .paragraph(formatter.sentence(cause).then(printing(report, cause.code()) + ":"))
-                .indented(alternatives(adding, other -> "Also adding work"))
+                .indented(alternatives(adding, _ -> "Also adding work"))
                 .labelled("", SuiteTables.checks(explained.getOrDefault(cause.code(), List.of())))
                 .indented(alternatives(others, other -> relation(other, cause.code())));
     }
@@ -244,7 +244,7 @@ public final class SuiteFailures {
     private static Content alternatives(List<ChangedCode> changes, Function<ChangedCode, String> relation) {
         Map<String, List<String>> names = new LinkedHashMap<>();
         for (ChangedCode other : changes) {
-            names.computeIfAbsent(relation.apply(other), any -> new ArrayList<>())
+            names.computeIfAbsent(relation.apply(other), _ -> new ArrayList<>())
                     .add(ShortNames.withoutPackage(CauseFormatter.name(other)));
         }
         Content content = new Content();

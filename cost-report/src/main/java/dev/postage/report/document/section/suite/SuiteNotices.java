@@ -44,7 +44,7 @@ public final class SuiteNotices {
         for (Cause notice : suite.notices()) {
             notices.merge(notice.code().subject(), notice, Cause::plus);
             List<SuiteTables.CheckRow> checks =
-                    rows.computeIfAbsent(notice.code().subject(), code -> new ArrayList<>());
+                    rows.computeIfAbsent(notice.code().subject(), _ -> new ArrayList<>());
             notice.tests().stream()
                     .flatMap(test -> exceeded.getOrDefault(test, List.of()).stream())
                     .forEach(check -> checks.add(tables.row(check, tables.label())));

@@ -104,11 +104,11 @@ public final class SuiteSections {
 
     private void addCosts(List<MetricId> metrics, Content top, Optional<Content> rest) {
         int maxTests = verbosity.maxTests();
-        List<Test> tests = tables.ranked(metrics.get(0)).stream()
-                .filter(test -> test.request().isEmpty() || !(metrics.get(0) instanceof Metric))
+        List<Test> tests = tables.ranked(metrics.getFirst()).stream()
+                .filter(test -> test.request().isEmpty() || !(metrics.getFirst() instanceof Metric))
                 .toList();
         if (tests.isEmpty()) {
-            top.gap().paragraph(metrics.get(0).displayName() + " is 0 in every test.");
+            top.gap().paragraph(metrics.getFirst().displayName() + " is 0 in every test.");
             return;
         }
         Table table = tables.costs(tests.subList(0, Math.min(maxTests, tests.size())), metrics);
@@ -127,7 +127,7 @@ public final class SuiteSections {
                 ? "'one-time' is the share of the instructions for class loading, static initialisers and linking. Comparisons with a baseline leave it out."
                 : "A first run includes one-time work such as class loading.";
         List<String> notes = new ArrayList<>(List.of(oneTime));
-        suite.process().ifPresent(any -> notes.add("A request includes the work that it hands to other threads."));
+        suite.process().ifPresent(_ -> notes.add("A request includes the work that it hands to other threads."));
         if (suite.unit() == Unit.OUTSIDE_INTRINSICS) {
             notes.add(
                     "Methods that the JIT may replace with intrinsics are not counted, nor is anything that they call.");

@@ -57,7 +57,7 @@ final class SuiteTables {
         this.hasOneTime = suite.tests().stream().anyMatch(test -> test.oneTime().isPresent());
         this.comparedWith = suite.baseline()
                 .map(TestSuite.Comparison::name)
-                .filter(name ->
+                .filter(_ ->
                         suite.tests().stream().anyMatch(test -> test.baseline().isPresent()));
     }
 
@@ -110,7 +110,7 @@ final class SuiteTables {
                         .add(Cell.text(test.later().isEmpty() ? name : name.then(firstRuns)));
             }
             test.later().ifPresent(later -> {
-                String range = test.continued().isPresent() ? "" : range(later, metrics.get(0));
+                String range = test.continued().isPresent() ? "" : range(later, metrics.getFirst());
                 addRuns(table.row(), metrics, new Runs(test, later, TestSuite.Recorded::later))
                         .add(Cell.text(name.then(", later runs" + range)));
             });
@@ -141,7 +141,7 @@ final class SuiteTables {
     }
 
     private boolean showsOneTime(List<MetricId> metrics) {
-        return hasOneTime && metrics.get(0) == Metric.INSTRUCTIONS;
+        return hasOneTime && metrics.getFirst() == Metric.INSTRUCTIONS;
     }
 
     private Table.Row addRuns(Table.Row row, List<MetricId> metrics, Runs runs) {
@@ -150,7 +150,7 @@ final class SuiteTables {
             row.numbers(runs.oneTimeShare());
         }
         if (comparedWith.isPresent()) {
-            row.numbers(runs.sinceBaseline(metrics.get(0)));
+            row.numbers(runs.sinceBaseline(metrics.getFirst()));
         }
         return row.numbers(Numbers.whole(runs.costs().runs()));
     }

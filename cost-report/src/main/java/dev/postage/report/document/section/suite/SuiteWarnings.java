@@ -49,7 +49,7 @@ public final class SuiteWarnings {
         Map<String, List<String>> labels = new LinkedHashMap<>();
         for (TestSuite suite : suites) {
             for (String note : new SuiteWarnings(suite, upgrade).warnings()) {
-                labels.computeIfAbsent(note, any -> new ArrayList<>())
+                labels.computeIfAbsent(note, _ -> new ArrayList<>())
                         .addAll(
                                 report.suites().size() > 1
                                         ? suite.label().stream().toList()
@@ -143,7 +143,7 @@ public final class SuiteWarnings {
     private void addGaps(NotCompared gaps) {
         // between commits, the table of changed methods says so
         List<String> changes = gaps.changes().stream()
-                .filter(change -> !upgrade)
+                .filter(_ -> !upgrade)
                 .map(change -> CauseFormatter.name(change.code()) + " on thread '" + change.thread() + "'")
                 .toList();
         addList(
@@ -198,7 +198,7 @@ public final class SuiteWarnings {
     private void addCountingWarnings() {
         Map<String, List<String>> leftOut = new TreeMap<>();
         for (TestSuite.LeftOut test : suite.leftOut()) {
-            leftOut.computeIfAbsent(test.reason(), any -> new ArrayList<>()).add(test.name());
+            leftOut.computeIfAbsent(test.reason(), _ -> new ArrayList<>()).add(test.name());
         }
         leftOut.forEach((reason, names) -> addList("test", "Left out, because " + reason + ": %s.", names));
         addList(

@@ -90,7 +90,7 @@ public final class LimitSections {
 
     private static void addCheck(Table.Row row, LimitCheck check) {
         addLimit(addValues(row, check).numbers(FormattedLimitCheck.of(check).allowed()), check);
-        check.waiver().ifPresent(reason -> row.text("waived"));
+        check.waiver().ifPresent(_ -> row.text("waived"));
     }
 
     private static Table.Row addValues(Table.Row row, LimitCheck check) {

@@ -42,7 +42,7 @@ public record Sides(String before, String now) {
         if (report.measured().size() != 1) {
             return Optional.empty();
         }
-        String version = report.measured().get(0).judgement().baselineName().replaceFirst(".*:", "");
+        String version = report.measured().getFirst().judgement().baselineName().replaceFirst(".*:", "");
         return old.contains(version)
                 ? named.stream().flatMap(jar -> jar.after().stream()).findFirst()
                 : Optional.empty();

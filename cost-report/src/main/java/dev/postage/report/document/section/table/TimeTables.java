@@ -94,7 +94,7 @@ public final class TimeTables {
         List<Mechanism> largest = largest(measured, size);
         return largest.stream()
                 .filter(each ->
-                        size.apply(each).compareTo(size.apply(largest.get(0)).multiply(NOTABLE)) >= 0)
+                        size.apply(each).compareTo(size.apply(largest.getFirst()).multiply(NOTABLE)) >= 0)
                 .limit(MAX_ROWS)
                 .toList();
     }
@@ -105,7 +105,7 @@ public final class TimeTables {
                 .flatMap(time -> time.work().stream())
                 .map(Mechanism::of)
                 .forEach(each -> byName.merge(each.name(), each, Mechanism::plus));
-        byName.computeIfPresent(BYTECODE, (name, sum) -> withInstructions(sum, measured));
+        byName.computeIfPresent(BYTECODE, (_, sum) -> withInstructions(sum, measured));
         return byName.values().stream()
                 .filter(each -> size.apply(each).signum() > 0)
                 .sorted(Comparator.comparing(size).reversed())
