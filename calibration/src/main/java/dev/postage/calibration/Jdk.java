@@ -1,11 +1,11 @@
 package dev.postage.calibration;
 
-import dev.postage.report.launch.UserJdk;
 import dev.postage.calibration.catalog.Catalog;
 import dev.postage.calibration.workload.Definition;
 import dev.postage.calibration.workload.Role;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.UserJdk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.postage.report;
 
-import java.util.regex.Pattern;
 import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
@@ -20,11 +19,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.postage.plugin.BuildServer;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.timing.UsageProbe;
 import dev.postage.report.result.Draft;
 import dev.postage.report.result.Result;
+import dev.postage.timing.UsageProbe;
 import java.io.IOException;
 import java.io.Serial;
 import java.nio.file.Files;
@@ -34,10 +32,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the layering rule of ARCHITECTURE.md. */
 final class LayersTest {
@@ -195,18 +192,21 @@ final class LayersTest {
     void theUsageProbeNeedsOnlyTheJdk() {
         classes()
                 .should()
-                .onlyDependOnClassesThat(resideInAnyPackage("java..", "com.sun.management").or(equivalentTo(UsageProbe.class)))
+                .onlyDependOnClassesThat(
+                        resideInAnyPackage("java..", "com.sun.management").or(equivalentTo(UsageProbe.class)))
                 .check(new ClassFileImporter().importClasses(UsageProbe.class));
     }
 
     // The extensions run in the user's build, and ask for its JDK.
     @Test
     void postagesOwnJdkIsNeverTakenForTheUsers() throws IOException {
-        Pattern ownJdk = Pattern.compile("Runtime\\.version\\(|runtimeVersion\\(|getProperty\\(\"java\\.(home|v|runtime|spec)");
+        Pattern ownJdk =
+                Pattern.compile("Runtime\\.version\\(|runtimeVersion\\(|getProperty\\(\"java\\.(home|v|runtime|spec)");
         List<String> asking = new ArrayList<>();
         try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (!file.toString().contains("extension") && ownJdk.matcher(Files.readString(file)).find()) {
+                if (!file.toString().contains("extension")
+                        && ownJdk.matcher(Files.readString(file)).find()) {
                     asking.add(file.getFileName().toString());
                 }
             }

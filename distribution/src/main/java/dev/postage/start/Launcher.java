@@ -1,9 +1,8 @@
 package dev.postage.start;
 
-import java.util.Objects;
-import java.io.FileNotFoundException;
 import java.io.DataInputStream;
 import java.io.File;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Objects;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 
@@ -74,7 +74,8 @@ public final class Launcher extends ClassLoader {
         Launcher libraries = new Launcher(location);
         Thread.currentThread().setContextClassLoader(libraries);
         try {
-            libraries.loadClass(MAIN).getMethod("main", String[].class).invoke(null, (Object) Relaunch.originalArguments(arguments));
+            libraries.loadClass(MAIN).getMethod("main", String[].class).invoke(null, (Object)
+                    Relaunch.originalArguments(arguments));
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }

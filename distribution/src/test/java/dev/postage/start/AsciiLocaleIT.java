@@ -8,9 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +78,8 @@ class AsciiLocaleIT {
     @ParameterizedTest
     @ValueSource(ints = {17, 21, 25})
     void theStartScriptKeepsAllLetters(int release) throws Exception {
-        Map<String, String> environment = Map.of("JAVA_HOME", home(release).toString(), "LC_ALL", "C");
+        Map<String, String> environment =
+                Map.of("JAVA_HOME", InstalledJdk.home(release).toString(), "LC_ALL", "C");
         String words = "count --at 1,20,40 --delivery Größe#zähle --json größe.json -- -cp grüße Größe {n} über";
         String printed = script(environment, words.split(" "));
         // an array of 4 bytes behind a head of 16, rounded up to 8
@@ -105,7 +104,7 @@ class AsciiLocaleIT {
     @ParameterizedTest
     @ValueSource(ints = {17, 21, 25})
     void withoutTheScriptASentenceSaysWhatToSet(int release) throws Exception {
-        String java = home(release).resolve("bin").resolve("java").toString();
+        String java = InstalledJdk.home(release).resolve("bin").resolve("java").toString();
         assertThat(postage.run(
                         2, Map.of("LC_ALL", "C"), List.of(java, "-jar", "postage.jar", "amqp", "inspect", "grüße.hex")))
                 .startsWith("postage: the argument 'gr")
@@ -116,7 +115,7 @@ class AsciiLocaleIT {
     @ParameterizedTest
     @ValueSource(ints = {17, 21, 25})
     void withoutTheScriptASentenceSaysInWhichFolderNoProgramStarts(int release) throws Exception {
-        String java = home(release).resolve("bin").resolve("java").toString();
+        String java = InstalledJdk.home(release).resolve("bin").resolve("java").toString();
         String jar = postage.folder().resolve("postage.jar").toString();
         PostageJar elsewhere = new PostageJar(Files.createDirectory(parent.resolve("prüfung" + release)));
         String count = "count --at 1,2 -- -cp ../postage/classes Import {n}";
@@ -137,7 +136,7 @@ class AsciiLocaleIT {
                 scenarios:
                   - {name: import, main: Import, classPath: [classes], arguments: ["{n}", "über"]}
                 """);
-        String java = home(release).resolve("bin").resolve("java").toString();
+        String java = InstalledJdk.home(release).resolve("bin").resolve("java").toString();
         String words = "-jar postage.jar bench-code --config ascii.yaml";
         List<String> command = new ArrayList<>(List.of(java));
         command.addAll(List.of(words.split(" ")));
@@ -154,23 +153,4 @@ class AsciiLocaleIT {
     }
 
     /** The folder of a JDK of that release; the test is skipped where there is none. */
-    private static Path home(int release) throws IOException {
-        Path running = Path.of(System.getProperty("java.home"));
-        String named = System.getenv().getOrDefault("JAVA" + release + "_HOME", "");
-        try (Stream<Path> beside = Files.list(running.getParent())) {
-            List<Path> found = Stream.concat(Stream.of(running, Path.of(named)), beside)
-                    .filter(home -> isRelease(home, release))
-                    .toList();
-            Assumptions.assumeFalse(found.isEmpty(), "no JDK " + release + " found: set JAVA" + release + "_HOME");
-            return found.get(0);
-        }
-    }
-
-    private static boolean isRelease(Path home, int release) {
-        try {
-            return Files.readString(home.resolve("release")).contains("JAVA_VERSION=\"" + release);
-        } catch (IOException e) {
-            return false;
-        }
-    }
 }

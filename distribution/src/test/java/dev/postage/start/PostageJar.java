@@ -44,6 +44,7 @@ record PostageJar(Path folder) {
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(printed.toFile());
+        builder.environment().put("POSTAGE_JAVA_HOME", System.getProperty("java.home"));
         builder.environment().putAll(environment);
         int exit = builder.start().waitFor();
         String text = unwrapped(Files.readString(printed, StandardCharsets.UTF_8));

@@ -27,7 +27,8 @@ final class PostageJdkTest {
     @Test
     void prefersTheVariableToThePath() throws IOException {
         Path named = jdk("27");
-        assertThat(PostageJdk.find(named.toString(), path(jdk("25.0.3").resolve("bin")))).isEqualTo(named.toFile());
+        assertThat(PostageJdk.find(named.toString(), path(jdk("25.0.3").resolve("bin"))))
+                .isEqualTo(named.toFile());
     }
 
     @Test
@@ -35,7 +36,11 @@ final class PostageJdkTest {
         Path recent = jdk("25.0.3");
         Path links = Files.createDirectory(folder.resolve("links"));
         Files.createSymbolicLink(links.resolve("java"), recent.resolve("bin/java"));
-        String path = path(jdk("1.8.0_392").resolve("bin"), folder.resolve("missing"), jdk("21.0.7").resolve("bin"), links);
+        String path = path(
+                jdk("1.8.0_392").resolve("bin"),
+                folder.resolve("missing"),
+                jdk("21.0.7").resolve("bin"),
+                links);
 
         assertThat(PostageJdk.find("", path)).isEqualTo(recent.toRealPath().toFile());
     }
@@ -52,12 +57,14 @@ final class PostageJdkTest {
     void saysWhatToInstall() throws IOException {
         String path = path(jdk("17.0.15").resolve("bin"));
         assertThatThrownBy(() -> PostageJdk.find("", path))
-                .hasMessage("Postage itself runs on Java 25, so install a JDK 25 beside yours and set POSTAGE_JAVA_HOME to its folder");
+                .hasMessage(
+                        "Postage itself runs on Java 25, so install a JDK 25 beside yours and set POSTAGE_JAVA_HOME to its folder");
     }
 
     private Path jdk(String version) throws IOException {
         Path home = folder.resolve("jdk " + version);
-        Path java = Files.createFile(Files.createDirectories(home.resolve("bin")).resolve("java"));
+        Path java =
+                Files.createFile(Files.createDirectories(home.resolve("bin")).resolve("java"));
         assertThat(java.toFile().setExecutable(true)).isTrue();
         Files.writeString(home.resolve("release"), "IMPLEMENTOR=\"Acme\"\nJAVA_VERSION=\"" + version + "\"\n");
         return home;

@@ -13,9 +13,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RelaunchTest {
     @Test
     void keepsTheOptionsOfVariablesOffTheCommandLine() {
-        Map<String, String> environment = Map.of(
-                "JAVA_TOOL_OPTIONS", "-Dpassword=\"open sesame\"\n-Xmx2g", "_JAVA_OPTIONS", "-javaagent:a.jar");
-        List<String> options = List.of("-Dpassword=open sesame", "-Xmx2g", "-Xmx2", "-Dname=two words", "-javaagent:a.jar");
+        Map<String, String> environment =
+                Map.of("JAVA_TOOL_OPTIONS", "-Dpassword=\"open sesame\"\n-Xmx2g", "_JAVA_OPTIONS", "-javaagent:a.jar");
+        List<String> options =
+                List.of("-Dpassword=open sesame", "-Xmx2g", "-Xmx2", "-Dname=two words", "-javaagent:a.jar");
 
         assertThat(Relaunch.ownOptions(options, environment)).containsExactly("-Xmx2", "-Dname=two words");
     }

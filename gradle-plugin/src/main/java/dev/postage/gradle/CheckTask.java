@@ -1,8 +1,8 @@
 package dev.postage.gradle;
 
+import dev.postage.plugin.BuildServer;
 import dev.postage.plugin.PostageException;
 import dev.postage.plugin.ScenarioCommands;
-import dev.postage.plugin.BuildServer;
 import javax.inject.Inject;
 import org.gradle.api.file.DirectoryProperty;
 import org.gradle.api.file.FileCollection;

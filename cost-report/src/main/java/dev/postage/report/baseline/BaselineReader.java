@@ -58,9 +58,7 @@ final class BaselineReader {
     /** @param file its name in error messages */
     static SortedMap<String, Recorded> read(String file, String text) throws BaselineFormatException {
         SortedMap<String, Recorded> entries = parse(
-                file,
-                text,
-                lines -> new BaselineReader(lines, _ -> false).entries(BaselineReader::isFromThisVersion));
+                file, text, lines -> new BaselineReader(lines, _ -> false).entries(BaselineReader::isFromThisVersion));
         entries.replaceAll((_, entry) -> EntryMigration.of(entry));
         return entries;
     }

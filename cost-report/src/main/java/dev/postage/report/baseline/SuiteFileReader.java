@@ -113,8 +113,7 @@ final class SuiteFileReader {
         Map<String, SavedSuite.Details> details = more.details();
         if (version < 10) {
             // these digests leave out feature files, and data outside the default folders
-            details.replaceAll(
-                    (_, known) -> known.withData(known.input().data().map(SavedTestData.PARTIAL::concat)));
+            details.replaceAll((_, known) -> known.withData(known.input().data().map(SavedTestData.PARTIAL::concat)));
         }
         SavedRows rows = new SavedRows(file, details, Drift.read(drift), duplicates);
         SavedCode code = more.code(complete, resourcesListed);

@@ -83,8 +83,8 @@ final class SuiteUpdate {
         entries.values().removeIf(entry -> outdated.test(entry.fingerprint()));
         // if one entry lacked the operating system, all others would have to repeat it
         Fingerprint now = suite.fingerprint();
-        entries.replaceAll((_, entry) ->
-                PlatformChange.between(entry.fingerprint(), now).isEmpty() ? entry.with(now) : entry);
+        entries.replaceAll(
+                (_, entry) -> PlatformChange.between(entry.fingerprint(), now).isEmpty() ? entry.with(now) : entry);
         if (suite.hasTests()) {
             entries.keySet().removeAll(earlier.vanishedFrom(suite).keySet());
         }

@@ -36,10 +36,16 @@ final class StaleClasses {
         Set<String> files = new TreeSet<>();
         for (ScenarioPlan plan : plans) {
             ClassPath classPath = plan.program().classPath();
-            for (Cost cost : costs) { if (programOf(cost).equals(plan.name())) {
- int javaRelease = cost.runs().fingerprint().javaRelease();
- SourceMatcher matcher = matchers.computeIfAbsent(classPath.locations(), _ -> new SourceMatcher(classPath, javaRelease));
- ownClasses(cost).stream().filter(seen::add).forEach(name -> matcher.newerSource(name).ifPresent(files::add)); }}
+            for (Cost cost : costs) {
+                if (programOf(cost).equals(plan.name())) {
+                    int javaRelease = cost.runs().fingerprint().javaRelease();
+                    SourceMatcher matcher = matchers.computeIfAbsent(
+                            classPath.locations(), _ -> new SourceMatcher(classPath, javaRelease));
+                    ownClasses(cost).stream()
+                            .filter(seen::add)
+                            .forEach(name -> matcher.newerSource(name).ifPresent(files::add));
+                }
+            }
         }
         if (files.isEmpty()) {
             return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.plugin.BuildServer;
 import dev.postage.report.cli.options.PositionalArguments;
 import dev.postage.report.cli.options.ProgramOptions;
 import dev.postage.report.compare.Shards;
@@ -7,7 +8,6 @@ import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.git.BaseChoice;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
-import dev.postage.plugin.BuildServer;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.ResultWriter;
 import dev.postage.report.launch.Cleanup;

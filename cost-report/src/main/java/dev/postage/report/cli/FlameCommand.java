@@ -159,7 +159,8 @@ final class FlameCommand extends LaunchingCommand {
         } else if (words.isEmpty()) {
             new SavedGraph(graph).draw(compared);
         } else {
-            throw new UsageException("'" + words.getFirst() + "' cannot be combined with --diff, which measures nothing");
+            throw new UsageException(
+                    "'" + words.getFirst() + "' cannot be combined with --diff, which measures nothing");
         }
         console.err().println("Wrote " + output);
         return ExitCode.WITHIN_LIMITS.code();

@@ -1,11 +1,11 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.launch.UserJdk;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.LocaleCheck;
 import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.TempFolder;
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.verdict.ExitCode;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -63,11 +63,9 @@ public final class Main {
     /** A launcher that has continued on this JVM passes signals on, but it cannot do so if it is killed. */
     private static void endWithLauncher() {
         if (System.getProperty(UserJdk.PROPERTY) != null) {
-            ProcessHandle.current()
-                    .parent()
-                    .ifPresent(launcher -> {
-                        var _ = launcher.onExit().thenRun(() -> System.exit(ExitCode.FAILED.code()));
-                    });
+            ProcessHandle.current().parent().ifPresent(launcher -> {
+                var _ = launcher.onExit().thenRun(() -> System.exit(ExitCode.FAILED.code()));
+            });
         }
     }
 

@@ -231,8 +231,7 @@ final class ReadCommand implements Callable<Integer> {
         SuiteLineSearch search = new SuiteLineSearch(
                 new WasteSearch(new ClassFiles(List.of()), new SourceFiles(console.directory(), console.environment())),
                 List.of(),
-                (_, _) ->
-                        SourceVersion.unknown("Only 'postage report' knows what the tests were compiled from."));
+                (_, _) -> SourceVersion.unknown("Only 'postage report' knows what the tests were compiled from."));
         Optional<SuiteLineCosts> lines =
                 Optional.of(suite).filter(TestedLines::areIn).map(search::in);
         Draft draft = Draft.of(TestSuite.of(judged, savedBaseline.isPresent(), lines));

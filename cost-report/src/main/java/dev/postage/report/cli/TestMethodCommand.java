@@ -1,12 +1,12 @@
 package dev.postage.report.cli;
 
+import dev.postage.plugin.BuildServer;
 import dev.postage.report.check.junit.BaselinePolicy;
 import dev.postage.report.check.junit.TestCheck;
 import dev.postage.report.check.junit.TestEntry;
 import dev.postage.report.check.junit.TestMeter;
 import dev.postage.report.check.junit.TestMeters;
 import dev.postage.report.check.junit.TestOutcome;
-import dev.postage.plugin.BuildServer;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.JobAnnotations;
 import dev.postage.report.document.ReportDocument;

@@ -116,8 +116,8 @@ final class CommitComparison {
                             !counted.suites().isEmpty() || options.shard().isPresent());
         }
         List<String> further = options.goesBeyondTests() ? furtherParts() : List.of();
-        findings.expect(Stream.concat(suites.map(_ -> TESTS).stream(), further.stream())
-                .toList());
+        findings.expect(
+                Stream.concat(suites.map(_ -> TESTS).stream(), further.stream()).toList());
         if (suites.isPresent()) {
             compareTests(suites.get(), further);
         }
@@ -172,7 +172,8 @@ final class CommitComparison {
         unmatchedLimits = counted.unmatched(options.checks().limits());
         if (!unmatchedLimits.isEmpty() && further.isEmpty() && options.shard().isEmpty()) {
             throw new LimitException(
-                    unmatchedLimits.getFirst(), "matches no test. Use a pattern for package.Class.method or an endpoint");
+                    unmatchedLimits.getFirst(),
+                    "matches no test. Use a pattern for package.Class.method or an endpoint");
         }
         TestComparison.Compared result = tests.compare(counted, findings);
         List<BuiltModule> unchecked = new UncheckedSupport(

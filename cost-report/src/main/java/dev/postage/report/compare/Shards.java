@@ -64,8 +64,8 @@ public final class Shards {
     static ShardResult.Request request(WorkingCopy repository, Commit base, Commit now, CommitOptions options)
             throws LaunchException, InterruptedException {
         Map<String, String> lines = new LinkedHashMap<>(repository.messagesSince(base.hash()));
-        lines.replaceAll((_, message) ->
-                message.lines().filter(AcceptLine::isIntended).collect(Collectors.joining("\n")));
+        lines.replaceAll(
+                (_, message) -> message.lines().filter(AcceptLine::isIntended).collect(Collectors.joining("\n")));
         lines.values().removeIf(String::isEmpty);
         List<Object> choices = List.of(
                 repository.prefix(),

@@ -1,6 +1,5 @@
 package dev.postage.report.console;
 
-import dev.postage.report.launch.UserJdk;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.ReportDocument;
@@ -15,6 +14,7 @@ import dev.postage.report.document.format.MarkdownReport;
 import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.files.OutputFile;
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.result.Result;
 import dev.postage.report.result.ShardResult;
 import java.io.File;
@@ -239,8 +239,10 @@ public final class ResultWriter {
     }
 
     private List<String> localFolders() {
-        Stream<String> ofJvm =
-                Stream.of(System.getProperty("user.home"), System.getProperty("java.io.tmpdir"), UserJdk.current().home().toString());
+        Stream<String> ofJvm = Stream.of(
+                System.getProperty("user.home"),
+                System.getProperty("java.io.tmpdir"),
+                UserJdk.current().home().toString());
         Stream<String> ofJob = Stream.of("TMPDIR", "POSTAGE_CACHE", "GITHUB_WORKSPACE", "CI_PROJECT_DIR", "WORKSPACE")
                 .flatMap(name -> Stream.ofNullable(console.environment().get(name)));
         return Stream.of(Stream.of(console.directory().toString()), ofJvm, ofJob)

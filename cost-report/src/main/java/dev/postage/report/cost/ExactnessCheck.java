@@ -44,7 +44,9 @@ final class ExactnessCheck {
         }
         OptionalLong deliveries = commonDeliveries();
         boolean repeated = measurements.size() > 1;
-        if (deliveries.isEmpty() && !repeated && measurements.getFirst().controls().isEmpty()) {
+        if (deliveries.isEmpty()
+                && !repeated
+                && measurements.getFirst().controls().isEmpty()) {
             return Proportionality.holds(measurements.getFirst().runs())
                     ? new Exactness.Identical(new Exactness.Comparison(1, Proportionality.RUNS, OptionalLong.empty()))
                     : new Exactness.Once();
@@ -84,8 +86,8 @@ final class ExactnessCheck {
     }
 
     private Optional<Exactness> differenceInSteadyCosts() {
-        Exactness found =
-                compare(comparison(OptionalLong.empty()), measurements.getFirst().messages(), steady);
+        Exactness found = compare(
+                comparison(OptionalLong.empty()), measurements.getFirst().messages(), steady);
         return found instanceof Exactness.Differing ? Optional.of(found) : Optional.empty();
     }
 
@@ -123,8 +125,10 @@ final class ExactnessCheck {
 
     /** Adds the sizes of the runs that a control run confirmed. */
     private Exactness.Comparison controlled(Exactness.Comparison comparison) {
-        return comparison.controlling(
-                measurements.getFirst().controls().stream().map(Run::n).distinct().toList());
+        return comparison.controlling(measurements.getFirst().controls().stream()
+                .map(Run::n)
+                .distinct()
+                .toList());
     }
 
     private List<Tally> beginnings(long deliveries) {

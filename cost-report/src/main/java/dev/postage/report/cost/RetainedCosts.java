@@ -30,7 +30,8 @@ final class RetainedCosts {
     private RetainedCosts(List<RunSet> measurements, List<String> labels) {
         this.byMeasurement = measurements.stream().map(RetainedMemory::of).toList();
         List<Counts> each = byMeasurement.stream().flatMap(List::stream).toList();
-        this.all = ServiceRow.of(measurements.getFirst().fingerprint()).isPresent() ? List.of(inEveryRound(each)) : each;
+        this.all =
+                ServiceRow.of(measurements.getFirst().fingerprint()).isPresent() ? List.of(inEveryRound(each)) : each;
         this.labels = labels;
     }
 

@@ -99,8 +99,7 @@ final class DocumentMapper {
                 .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
                 .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
                 .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                .changeDefaultPropertyInclusion(
-                        _ -> JsonInclude.Value.construct(Include.NON_ABSENT, Include.ALWAYS))
+                .changeDefaultPropertyInclusion(_ -> JsonInclude.Value.construct(Include.NON_ABSENT, Include.ALWAYS))
                 .changeDefaultNullHandling(_ -> JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL))
                 .withConfigOverride(Optional.class, type -> type.setNullHandling(optional))
                 .withConfigOverride(OptionalLong.class, type -> type.setNullHandling(optional));

@@ -198,7 +198,8 @@ public final class Engine implements AutoCloseable {
         }
         try {
             RunSet runs = RunSet.within(run.get(), request.series().deliveries());
-            return Optional.of(ScenarioMeasurement.cost(request.scenarios().getFirst(), List.of(runs), request.owners()));
+            return Optional.of(
+                    ScenarioMeasurement.cost(request.scenarios().getFirst(), List.of(runs), request.owners()));
         } catch (RunException _) {
             return Optional.empty();
         }

@@ -114,7 +114,8 @@ record LeakMeasurement(RunnerFactory runners, ScenarioPlan plan, Judged judged) 
                 .filter(method -> method.getValue().instructions() > 0)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        FieldWriters writers = new FieldWriters(new ClassFiles(program.classPath(), cost.runs().fingerprint().javaRelease()), executed);
+        FieldWriters writers = new FieldWriters(
+                new ClassFiles(program.classPath(), cost.runs().fingerprint().javaRelease()), executed);
         return new Leaks(
                 leaks.holders().stream()
                         .map(holder -> holder.withLines(lines(holder.link(), writers, cost)))

@@ -97,7 +97,8 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
 
     private LineCosts lines(CallTree withEntries, Cost cost, List<String> classes, SourceMatcher sources) {
         Program program = runs.plan().program();
-        ClassFiles files = new ClassFiles(program.classPath(), cost.runs().fingerprint().javaRelease());
+        ClassFiles files =
+                new ClassFiles(program.classPath(), cost.runs().fingerprint().javaRelease());
         CallTree tree = MethodEntries.removedFrom(withEntries);
         LineCosts lines = LineCosts.of(tree, owners.with(OwnCode.of(cost.runs().fingerprint())))
                 .withSources(sources::of)
@@ -107,7 +108,8 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
     }
 
     private SourceMatcher sourceMatcher(Cost cost) {
-        return new SourceMatcher(runs.plan().program().classPath(), cost.runs().fingerprint().javaRelease());
+        return new SourceMatcher(
+                runs.plan().program().classPath(), cost.runs().fingerprint().javaRelease());
     }
 
     /** Adds the lines of the cold start to those that the cost has. If the run fails, it has only those. */
@@ -116,8 +118,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
             long cold = cost.runs().cold().n();
             CallTree tree = runs.withOneDate(
                     () -> runs.runByLine(cold, classes, 0).activity().paths().whole(false));
-            CallTree counted =
-                    MethodEntries.removedFrom(tree).map((_, counts) -> TimeEstimate.withoutWork(counts));
+            CallTree counted = MethodEntries.removedFrom(tree).map((_, counts) -> TimeEstimate.withoutWork(counts));
             return cost.lines()
                     .withCold(counted)
                     .withCalls(cost.lines().calls().steady(), CallSites.of(counted, classes));

@@ -199,11 +199,11 @@ record ScenarioMeasurement(
 
     static Cost cost(PlannedScenario planned, List<RunSet> measurements, Owners owners) {
         Program program = planned.plan().program();
-        ClassFiles classes = new ClassFiles(program.classPath(), measurements.getFirst().fingerprint().javaRelease());
+        ClassFiles classes = new ClassFiles(
+                program.classPath(), measurements.getFirst().fingerprint().javaRelease());
         Scenario scenario = planned.plan().isTest() ? planned.scenario().asTest() : planned.scenario();
         Cost cost = Cost.of(scenario, measurements, owners).explained(classes);
-        List<String> uncounted =
-                UncountedCalls.in(cost.methods().keySet(), classes);
+        List<String> uncounted = UncountedCalls.in(cost.methods().keySet(), classes);
         return cost.withUncountedCalls(uncounted);
     }
 }

@@ -97,7 +97,9 @@ record ServiceMeasurement(
 
     /** The {@linkplain ServiceRow#CONSUMERS_ENTRY entry} that says what handles messages outside any row; none if nothing does. */
     private Map<String, String> consumers(ServiceRuns runs) {
-        ClassFiles classes = new ClassFiles(service.plan().program().classPath(), runs.cold().process().fingerprint().javaRelease());
+        ClassFiles classes = new ClassFiles(
+                service.plan().program().classPath(),
+                runs.cold().process().fingerprint().javaRelease());
         String names = OutermostMethods.among(runs.calledOncePerMessage(), classes).stream()
                 .map(method -> method.className() + "#" + method.name())
                 .filter(name -> !name.contains(" "))

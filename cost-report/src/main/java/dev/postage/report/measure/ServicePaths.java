@@ -56,7 +56,7 @@ record ServicePaths(ServiceRounds service) {
                 : Sizes.NONE;
         try {
             int javaRelease = any.runs().fingerprint().javaRelease();
- SourceMatcher sources = new SourceMatcher(program.classPath(), javaRelease);
+            SourceMatcher sources = new SourceMatcher(program.classPath(), javaRelease);
             List<ServiceSnapshot> all = byPath(
                     any.runs().lower().n(),
                     any.figures().messages(),
@@ -69,7 +69,7 @@ record ServicePaths(ServiceRounds service) {
             SizeRounds smaller = SizeRounds.of(sizes, snapshots);
             Owners owners = request.owners().with(OwnCode.of(any.runs().fingerprint()));
             ClassFiles classes = new ClassFiles(program.classPath(), javaRelease);
- TreeMethods methods = new TreeMethods(classes::find);
+            TreeMethods methods = new TreeMethods(classes::find);
             WasteSearch waste = new WasteSearch(classes, program);
             List<Judged> explained = new ArrayList<>();
             for (Judged judged : rows) {

@@ -21,9 +21,8 @@ record TreeRecorder(String scenario, TreeShape shape, Listener listener) {
     /** @param timed whether the paths get an estimate of time, which only holds for a steady cost */
     RecordedTree recorded(long messages, Run run, CallTree tree, boolean timed) {
         CallTree folded = shape.foldRecursion() ? tree.withoutRecursion() : tree;
-        CallTree shown = timed
-                ? run.scope().work().priced(folded)
-                : folded.map((_, counts) -> TimeEstimate.withoutWork(counts));
+        CallTree shown =
+                timed ? run.scope().work().priced(folded) : folded.map((_, counts) -> TimeEstimate.withoutWork(counts));
         List<String> metrics = new ArrayList<>(run.scope().extraMetrics());
         if (timed) {
             metrics.add(TimeEstimate.LABEL);

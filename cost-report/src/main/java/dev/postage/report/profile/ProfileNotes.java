@@ -88,7 +88,7 @@ record ProfileNotes(ProfileReport report) {
                 .toList();
         return each.size() == 1
                 ? ""
-                : " (" + Numbers.perMessage(each.getFirst()) + " to " + Numbers.perMessage(each.getLast())
-                        + " in " + each.size() + " JVMs)";
+                : " (" + Numbers.perMessage(each.getFirst()) + " to " + Numbers.perMessage(each.getLast()) + " in "
+                        + each.size() + " JVMs)";
     }
 }

@@ -66,7 +66,8 @@ public final class AcceptedCosts {
                                 jar.named(),
                                 Boolean::logicalOr)));
         List<String> direct = named.keySet().stream().filter(named::get).toList();
-        return name -> direct.size() == 1 && named.containsKey(JarFamily.of(name)) ? direct.getFirst() : JarFamily.of(name);
+        return name ->
+                direct.size() == 1 && named.containsKey(JarFamily.of(name)) ? direct.getFirst() : JarFamily.of(name);
     }
 
     /** The lines that name no cause of a broken limit on growth. */

@@ -41,8 +41,8 @@ public record RowRules(Set<String> saved) {
                 .filter(row -> !row.getValue().isGuessed() || keepsGuess(HandlerRow.parent(row.getKey()), rounds))
                 .map(row -> row.getKey())
                 // a handler's row that appears later would bring its earlier requests along
-                .filter(row ->
-                        !HandlerRow.is(row) || rounds.getFirst().before().handled().containsKey(row))
+                .filter(row -> !HandlerRow.is(row)
+                        || rounds.getFirst().before().handled().containsKey(row))
                 .collect(Collectors.toSet());
     }
 

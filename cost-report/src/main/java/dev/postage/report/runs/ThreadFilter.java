@@ -65,8 +65,7 @@ public record ThreadFilter(List<Glob> globs, Optional<Set<String>> deliverers) {
     ThreadFilter withDeliverers(Collection<String> threadNames) {
         return new ThreadFilter(
                 globs,
-                deliverers.map(
-                        _ -> threadNames.stream().map(ThreadFilter::pool).collect(Collectors.toSet())));
+                deliverers.map(_ -> threadNames.stream().map(ThreadFilter::pool).collect(Collectors.toSet())));
     }
 
     /** Whether a thread of this name is counted. */

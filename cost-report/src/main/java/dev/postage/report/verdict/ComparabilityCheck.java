@@ -121,7 +121,8 @@ final class ComparabilityCheck {
         String label = limit.measure().label();
         List<Coverage.Uncounted> ran = UncountedReach.inWholeRuns(cost.runs());
         if (!ran.isEmpty()) {
-            String reason = ran.getFirst().className() + " could not be counted. Remove the limit, or exclude that class.";
+            String reason =
+                    ran.getFirst().className() + " could not be counted. Remove the limit, or exclude that class.";
             return Optional.of(new UnmeasuredMetric(label, false, Optional.of(reason)));
         }
         return recorded.filter(before ->

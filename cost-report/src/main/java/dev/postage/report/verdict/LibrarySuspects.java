@@ -51,7 +51,8 @@ public final class LibrarySuspects {
         notable = Math.max(0, all / SHARE_DIVISOR);
         Culprits culprits = Culprits.of(judged);
         if (culprits.compared() && !culprits.lines().isEmpty()) {
-            ownCause = ownGrowth > notable || isEdited(culprits.lines().getFirst().position(), cost, baseline);
+            ownCause =
+                    ownGrowth > notable || isEdited(culprits.lines().getFirst().position(), cost, baseline);
         } else {
             ownCause = ownGrowth > 0;
         }

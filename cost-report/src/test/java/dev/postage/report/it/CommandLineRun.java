@@ -1,10 +1,10 @@
 package dev.postage.report.it;
 
-import dev.postage.report.launch.TestedJava;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.postage.report.cli.TestConsole;
+import dev.postage.report.launch.TestedJava;
 import dev.postage.report.sample.Printed;
 import java.io.IOException;
 import java.nio.file.Files;

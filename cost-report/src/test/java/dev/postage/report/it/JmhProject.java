@@ -1,10 +1,10 @@
 package dev.postage.report.it;
 
-import dev.postage.report.launch.TestedJava;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.launch.TestedJava;
 import dev.postage.report.result.Result;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -48,7 +48,9 @@ record JmhProject(Path folder, String release) {
                         errors,
                         errors,
                         "-g",
-"--release=" + Math.min(TestedJava.release(), Runtime.version().feature()),
+                        "--release="
+                                + Math.min(
+                                        TestedJava.release(), Runtime.version().feature()),
                         "-cp",
                         compilePath,
                         "-processor",

@@ -1,9 +1,9 @@
 package dev.postage.report.it;
 
-import dev.postage.report.launch.TestedJava;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cli.TestConsole;
+import dev.postage.report.launch.TestedJava;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.postage.report.it;
 
-import dev.postage.report.launch.TestedJava;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.launch.AgentJar;
+import dev.postage.report.launch.TestedJava;
 import dev.postage.report.measure.runner.ResultCache;
 import dev.postage.report.sample.Sources;
 import java.io.IOException;

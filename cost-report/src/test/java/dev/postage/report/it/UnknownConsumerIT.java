@@ -1,11 +1,11 @@
 package dev.postage.report.it;
 
-import dev.postage.report.launch.TestedJava;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.launch.TestedJava;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -26,7 +26,8 @@ final class UserJdkTest {
         UserJdk jdk = jdk("11.0.2");
 
         assertThatThrownBy(jdk::measurable)
-                .hasMessage("the JDK that Postage was started with is " + home + ", which is Java 11. Start it with a JDK 17 or newer");
+                .hasMessage("the JDK that Postage was started with is " + home
+                        + ", which is Java 11. Start it with a JDK 17 or newer");
         assertThat(jdk.forOldTests().home()).isEqualTo(Path.of(System.getProperty("java.home")));
     }
 
@@ -39,7 +40,8 @@ final class UserJdkTest {
     }
 
     private UserJdk jdk(String version) throws IOException {
-        Path java = Files.writeString(Files.createDirectories(home.resolve("bin")).resolve("java"), "");
+        Path java =
+                Files.writeString(Files.createDirectories(home.resolve("bin")).resolve("java"), "");
         assertThat(java.toFile().setExecutable(true)).isTrue();
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
         return new UserJdk(home);

@@ -1,8 +1,8 @@
 package dev.postage.report.sample;
 
-import dev.postage.report.launch.TestedJava;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.launch.TestedJava;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,8 +29,8 @@ public final class Sources {
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString(), "-cp", classPath));
         arguments.addAll(List.of(options));
         if (!arguments.contains("--release")) {
- arguments.addAll(TestedJava.compilerOptions());
- }
+            arguments.addAll(TestedJava.compilerOptions());
+        }
         for (Map.Entry<String, String> source : sources.entrySet()) {
             arguments.add(Files.writeString(texts.resolve(source.getKey() + ".java"), source.getValue())
                     .toString());

@@ -1,10 +1,10 @@
 package dev.postage.report.bench.output;
 
-import dev.postage.report.launch.UserJdk;
 import dev.postage.report.console.Console;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.launch.process.WindowsArguments;
 import dev.postage.report.verdict.ExitCode;
 import java.io.File;

@@ -58,8 +58,7 @@ final class InputReader {
     /** Most variables and properties differ in every build, so they only count if the project or the command line names them. */
     private String settings(Set<String> names, Program program, List<String> options) throws IOException {
         Properties properties = new Properties();
-        try (InputStream in =
-                Files.newInputStream(Path.of(program.words().getLast()))) {
+        try (InputStream in = Files.newInputStream(Path.of(program.words().getLast()))) {
             properties.load(in);
         }
         Stream<String> named = Stream.<Map.Entry<?, ?>>concat(

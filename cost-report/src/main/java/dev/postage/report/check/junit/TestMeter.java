@@ -1,9 +1,9 @@
 package dev.postage.report.check.junit;
 
-import dev.postage.report.launch.UserJdk;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.LineRun;
 import dev.postage.report.measure.Listener;
@@ -109,7 +109,8 @@ public final class TestMeter implements TestCheck.Meter, Listener {
                 .map(File::new)
                 .map(jar -> jar.getName() + " " + jar.length());
         Stream<String> counted = Stream.of(
-                        UserJdk.current().identity(), System.getProperty("os.name"),
+                        UserJdk.current().identity(),
+                        System.getProperty("os.name"),
                         plan.inheritedOptions(),
                         plan.rules().inside(),
                         plan.rules().clock(),

@@ -1,15 +1,14 @@
 package dev.postage.report.check.junit;
 
-import dev.postage.report.launch.UserJdk;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Mode;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.Setting;
 import dev.postage.report.measure.runner.ResultCache;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.postage.report.cli.options;
 
+import dev.postage.plugin.BuildServer;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.config.selection.Requests;
 import dev.postage.report.config.selection.UsageException;
-import dev.postage.plugin.BuildServer;
 import dev.postage.report.console.Console;
 import dev.postage.report.launch.LaunchException;
 import java.util.List;

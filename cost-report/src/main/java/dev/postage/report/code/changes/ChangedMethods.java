@@ -121,7 +121,9 @@ public final class ChangedMethods {
         CodeChange.Kind kind = versions.isEmpty() ? CodeChange.Kind.ADDED : CodeChange.Kind.CHANGED;
         MethodCode.SourceLine line = method.lines().getFirst();
         if (versions.size() == 1) {
-            line = CodeDiff.afterDeletion(versions.getFirst(), method).findFirst().orElse(line);
+            line = CodeDiff.afterDeletion(versions.getFirst(), method)
+                    .findFirst()
+                    .orElse(line);
         }
         return new CodeChange(kind, method.key(), method.sourceFile(), line.number(), false, false);
     }

@@ -80,8 +80,7 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
 
     /** The class file for a binary name. */
     public Optional<byte[]> find(String className) {
-        return Optional.ofNullable(
-                findAll(Set.of(className)).get(className));
+        return Optional.ofNullable(findAll(Set.of(className)).get(className));
     }
 
     /** The class files for many binary names, by name. It opens each jar once, and leaves out the classes that it does not find. */
@@ -128,9 +127,7 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
     Instant written(String className) throws IOException {
         String file = ClassFile.pathOf(className);
         for (CodeSource source : sources()) {
-            if (!source.container()
-                    .read(Set.of(file), javaRelease)
-                    .isEmpty()) {
+            if (!source.container().read(Set.of(file), javaRelease).isEmpty()) {
                 return source.container().written(file);
             }
         }

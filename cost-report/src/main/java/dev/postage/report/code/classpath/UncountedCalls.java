@@ -3,7 +3,6 @@ package dev.postage.report.code.classpath;
 import static java.util.Map.entry;
 
 import dev.postage.report.code.classes.ClassFile;
-import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.Map;

@@ -77,9 +77,9 @@ final class ChainSearch {
         for (AbstractInsnNode each : method.node().instructions) {
             Site site = new Site(method, each);
             Target.of(each)
-                    .ifPresent(target -> calls.computeIfAbsent(
-                                    target.name() + target.descriptor(), _ -> new ArrayList<>())
-                            .add(site));
+                    .ifPresent(
+                            target -> calls.computeIfAbsent(target.name() + target.descriptor(), _ -> new ArrayList<>())
+                                    .add(site));
             if (each.getOpcode() == Opcodes.GETFIELD || Target.of(each).isPresent()) {
                 reads.declaredAt(site)
                         .ifPresent(access -> add(new CallChain(List.of(site), access, 1, new TreeSet<>())));

@@ -120,7 +120,8 @@ final class LibraryApi {
             if (line.isBlank()) {
                 types.clear();
             } else if (line.startsWith(" ")) {
-                Effect effect = Effect.valueOf(words.getFirst().replace('-', '_').toUpperCase(Locale.ROOT));
+                Effect effect =
+                        Effect.valueOf(words.getFirst().replace('-', '_').toUpperCase(Locale.ROOT));
                 rows.add(new Row(List.copyOf(types), effect, words.subList(1, words.size())));
             } else {
                 types.addAll(words);

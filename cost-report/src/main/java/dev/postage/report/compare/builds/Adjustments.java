@@ -1,7 +1,7 @@
 package dev.postage.report.compare.builds;
 
-import dev.postage.report.launch.UserJdk;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.launch.UserJdk;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

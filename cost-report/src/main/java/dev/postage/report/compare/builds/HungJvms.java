@@ -48,7 +48,9 @@ public final class HungJvms {
 
     /** Separated by tabs; empty if the JVM has no {@code jcmd} beside it, or does not answer. */
     private static String frames(ProcessHandle jvm, Path dump) throws InterruptedException {
-        String jcmd = Path.of(jvm.info().command().orElse("java")).resolveSibling("jcmd").toString();
+        String jcmd = Path.of(jvm.info().command().orElse("java"))
+                .resolveSibling("jcmd")
+                .toString();
         try {
             Process process = new ProcessBuilder(jcmd, Long.toString(jvm.pid()), "Thread.print")
                     .redirectErrorStream(true)

@@ -1,7 +1,6 @@
 package dev.postage.report.compare.builds;
 
 import dev.postage.report.launch.UserJdk;
-import dev.postage.report.compare.tools.BuildWrapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.postage.report.compare.cache;
 
-import dev.postage.report.launch.UserJdk;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.files.Sha256;
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.runs.Redaction;
 import java.io.File;
 import java.io.IOException;

@@ -138,8 +138,9 @@ public record ProjectBenchmarks(
                 new ClassFiles(own).all(),
                 methods.edits().changes().stream().map(CodeChange::key).toList());
         List<ConfiguredScenario> ordered = BenchmarkOrder.of(cases, distances::from);
-        int nearest =
-                distances.from(ordered.getFirst().plan().rules().inside().getFirst()).orElse(Integer.MAX_VALUE);
+        int nearest = distances
+                .from(ordered.getFirst().plan().rules().inside().getFirst())
+                .orElse(Integer.MAX_VALUE);
         return new Candidates(module, before, after, ordered, nearest);
     }
 

@@ -141,8 +141,7 @@ public final class TwoSides {
     public Reports tabulate(Reports reports, ScenarioMethods table)
             throws LaunchException, IOException, InterruptedException {
         Function<Judged, Optional<Cost>> sameWork = judged -> earlier(judged.scenario())
-                .filter(_ ->
-                        judged.comparable().isPresent() && !table.edited().contains(judged.scenario()))
+                .filter(_ -> judged.comparable().isPresent() && !table.edited().contains(judged.scenario()))
                 .filter(old -> workOf(before, old).equals(workOf(after, judged.cost())));
         Predicate<Judged> lacksLines = judged -> series.apply(after).lines() != LineRun.ALWAYS
                 && judged.cost().lines().lines().isEmpty()

@@ -73,7 +73,8 @@ public record Maven(List<String> command, Path directory) {
         return new ExternalTool(
                         directory,
                         variables,
-                        command.getFirst() + " cannot be started. Put Maven on the PATH or set MAVEN_HOME, or add a working"
+                        command.getFirst()
+                                + " cannot be started. Put Maven on the PATH or set MAVEN_HOME, or add a working"
                                 + " mvnw to the project")
                 .run(all, cleanup);
     }

@@ -74,7 +74,9 @@ public record SuiteCost(
         Map<MethodKey, Counts> totals = new HashMap<>();
         byName.values()
                 .forEach(costs -> totals.merge(
-                        MethodCost.keyOf(costs.getFirst()), MethodCost.sum(costs).basis(), Counts::plus));
+                        MethodCost.keyOf(costs.getFirst()),
+                        MethodCost.sum(costs).basis(),
+                        Counts::plus));
         return totals;
     }
 

@@ -100,8 +100,6 @@ record HtmlLineChart(Chart chart) {
     }
 
     private static BigDecimal percent(BigDecimal value, List<Tick> axis) {
-        return value.max(BigDecimal.ZERO)
-                .multiply(FULL)
-                .divide(axis.getLast().value(), 2, RoundingMode.HALF_UP);
+        return value.max(BigDecimal.ZERO).multiply(FULL).divide(axis.getLast().value(), 2, RoundingMode.HALF_UP);
     }
 }

@@ -48,8 +48,9 @@ final class HtmlListings {
 
     private static Html link(Place place) {
         Row row = place.row;
-        String tone =
-                row.notes().isEmpty() ? "" : Html.cssClass(row.notes().getFirst().tone());
+        String tone = row.notes().isEmpty()
+                ? ""
+                : Html.cssClass(row.notes().getFirst().tone());
         return Html.text(place.method.source().path().replaceFirst(".*/", "") + ":" + row.line())
                 .in("code")
                 .then(Html.text(Numbers.percent(row.percent())).in("b"))

@@ -183,8 +183,8 @@ public final class IncomparabilityFormatter {
             switch (difference.name()) {
                 case Fingerprint.JAVA_VERSION ->
                     reasons.addFirst(reason("Baseline " + baseline + " was recorded with Java " + before
-                                    + ", but this run used Java " + now
-                                    + ". Use the same version, or save a baseline for this one."));
+                            + ", but this run used Java " + now
+                            + ". Use the same version, or save a baseline for this one."));
                 case Fingerprint.UNIT ->
                     reasons.add(reason("Baseline " + baseline + " counts " + before + ", but this run counts " + now
                             + ". Run both with the same JIT flags."));

@@ -47,8 +47,8 @@ final class ProcessTree {
             return new ProcessTree(command.builder().start(), watched);
         } catch (IOException | OutOfMemoryError e) {
             // OutOfMemoryError means that the system refuses another thread
-            throw new ProcessException(
-                    "could not start " + command.words().getFirst() + " in " + command.directory() + ": " + e.getMessage());
+            throw new ProcessException("could not start " + command.words().getFirst() + " in " + command.directory()
+                    + ": " + e.getMessage());
         }
     }
 

@@ -21,16 +21,14 @@ final class ObsoleteClasses {
     static void eraseIn(File dump) throws IOException {
         Map<Long, Long> nameOffsets = new HashMap<>();
         StreamingHprofReader.Companion.readerFor(dump, HprofHeader.Companion.parseHeaderOf(dump))
-                .readRecords(
-                        EnumSet.of(HprofRecordTag.LOAD_CLASS, HprofRecordTag.CLASS_DUMP), (tag, _, reader) -> {
-                            if (tag == HprofRecordTag.LOAD_CLASS) {
-                                // the record ends with the ID of the name
-                                nameOffsets.put(
-                                        reader.readLoadClassRecord().getId(), reader.getBytesRead() - Long.BYTES);
-                            } else {
-                                nameOffsets.remove(reader.readClassDumpRecord().getId());
-                            }
-                        });
+                .readRecords(EnumSet.of(HprofRecordTag.LOAD_CLASS, HprofRecordTag.CLASS_DUMP), (tag, _, reader) -> {
+                    if (tag == HprofRecordTag.LOAD_CLASS) {
+                        // the record ends with the ID of the name
+                        nameOffsets.put(reader.readLoadClassRecord().getId(), reader.getBytesRead() - Long.BYTES);
+                    } else {
+                        nameOffsets.remove(reader.readClassDumpRecord().getId());
+                    }
+                });
         try (RandomAccessFile file = new RandomAccessFile(dump, "rw")) {
             for (long offset : nameOffsets.values()) {
                 file.seek(offset);

@@ -52,9 +52,7 @@ record TreeGrowth(FieldTree earlier, FieldTree later, long messages) {
         byPath.values().stream()
                 .sorted(Comparator.comparingLong(grown -> -grown.bytes()))
                 .forEach(grown -> add(
-                        grown.sizes(),
-                        1,
-                        byField.computeIfAbsent(grown.holder().link(), _ -> empty(grown.path()))));
+                        grown.sizes(), 1, byField.computeIfAbsent(grown.holder().link(), _ -> empty(grown.path()))));
         byField.keySet().removeIf(link -> link.className().startsWith(JUNIT));
         return byField.values();
     }

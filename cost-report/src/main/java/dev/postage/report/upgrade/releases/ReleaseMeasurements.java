@@ -143,8 +143,8 @@ public final class ReleaseMeasurements {
             throws LaunchException, InterruptedException {
         JarChanges changes = new JarChanges(jars(before), jars(after));
         // the library comes first on the class path, under its new name if it was relocated
-        List<String> named =
-                List.of(jars(before).getFirst().artifact(), jars(after).getFirst().artifact());
+        List<String> named = List.of(
+                jars(before).getFirst().artifact(), jars(after).getFirst().artifact());
         List<String> all = new ArrayList<>(changes.notes());
         all.addAll(notes);
         return Differences.of(changes.list(named::contains), all);

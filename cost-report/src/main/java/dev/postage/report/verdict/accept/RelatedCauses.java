@@ -22,8 +22,8 @@ final class RelatedCauses {
         List<String> listable = causes.stream().filter(AcceptLine::canList).toList();
         Map<Excess, List<String>> byExcess = new HashMap<>();
         listable.forEach(cause -> growth.get(cause)
-                .forEach(excess -> byExcess.computeIfAbsent(excess, _ -> new ArrayList<>())
-                        .add(cause)));
+                .forEach(excess ->
+                        byExcess.computeIfAbsent(excess, _ -> new ArrayList<>()).add(cause)));
         Map<String, String> group = new HashMap<>();
         causes.forEach(cause -> group.put(cause, cause));
         Stream.of(

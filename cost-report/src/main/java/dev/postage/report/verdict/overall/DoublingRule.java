@@ -188,8 +188,8 @@ public final class DoublingRule {
         return work.after(method)
                 .callees()
                 .map(callees::get)
-                .filter(namesakes ->
-                        namesakes != null && work.after(method).spentIn(namesakes.getFirst()) > Math.max(0, added * 4 / 5))
+                .filter(namesakes -> namesakes != null
+                        && work.after(method).spentIn(namesakes.getFirst()) > Math.max(0, added * 4 / 5))
                 .flatMap(List::stream)
                 .anyMatch(callee -> work.after(callee).spentIn(method) == 0
                         && metricOf(callee).isPresent()

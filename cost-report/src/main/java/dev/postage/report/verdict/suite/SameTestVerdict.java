@@ -30,8 +30,7 @@ public record SameTestVerdict(JudgedSuite trial, Map<MethodKey, JudgedTest> repl
         for (JudgedTest old : deciding(trial.tests()).toList()) {
             MethodKey key = keyOf(old.method());
             rows.put(key, asToday(old));
-            unchecked.compute(
-                    key, (_, _) -> trial.coverage().unchecked().get(old.method()));
+            unchecked.compute(key, (_, _) -> trial.coverage().unchecked().get(old.method()));
         }
         return today.explained(
                         today.tests().stream()

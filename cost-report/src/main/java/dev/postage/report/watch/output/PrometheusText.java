@@ -117,8 +117,7 @@ public final class PrometheusText {
         String name = "postage_" + suffix;
         String type = name.endsWith("_total") ? "counter" : "gauge";
         String head = "# HELP " + name + " " + help + "\n# TYPE " + name + " " + type + "\n";
-        families.computeIfAbsent(name, _ -> new StringBuilder(head))
-                .append(name + "{" + labels + "} " + value + "\n");
+        families.computeIfAbsent(name, _ -> new StringBuilder(head)).append(name + "{" + labels + "} " + value + "\n");
     }
 
     private static String label(String name, String value) {

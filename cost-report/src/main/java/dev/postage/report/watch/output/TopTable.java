@@ -90,7 +90,8 @@ public final class TopTable {
         if (!background.isEmpty()) {
             lines.add("");
             lines.add(line(
-                    column -> background.getFirst().cell(column).isEmpty() ? "" : column.heading, "background per second"));
+                    column -> background.getFirst().cell(column).isEmpty() ? "" : column.heading,
+                    "background per second"));
             lines.addAll(rows(background, forBackground));
         }
         lines.add("");

@@ -68,10 +68,10 @@ record ChangedMethodView(Result report) implements FindingView {
             return " takes a new lock";
         }
         return method.doubled()
-                .map(metric ->
-                        metric == Metric.INSTRUCTIONS && method.costs().getFirst().percent() >= 100
-                                ? " costs " + new ChangedMethodWords(method).growth()
-                                : " has at least doubled its " + MetricWords.name(metric))
+                .map(metric -> metric == Metric.INSTRUCTIONS
+                                && method.costs().getFirst().percent() >= 100
+                        ? " costs " + new ChangedMethodWords(method).growth()
+                        : " has at least doubled its " + MetricWords.name(metric))
                 .orElse(" calls a mock for each item, which may be an N+1 query");
     }
 

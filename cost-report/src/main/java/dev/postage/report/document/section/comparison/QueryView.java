@@ -24,7 +24,8 @@ record QueryView(Result report) implements FindingView {
                 .filter(QueryFinding::fails)
                 .map(query -> {
                     List<String> sentences = QuerySections.sentences(query.waste());
-                    return new Failure(query.waste().line().position(), String.join(" ", sentences), sentences.getFirst());
+                    return new Failure(
+                            query.waste().line().position(), String.join(" ", sentences), sentences.getFirst());
                 });
     }
 

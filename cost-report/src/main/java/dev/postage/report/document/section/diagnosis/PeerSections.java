@@ -67,8 +67,13 @@ public final class PeerSections {
     }
 
     private static Text blocked(Measured measured, LimitCheck check) {
-        boolean inHeadline =
-                Breaches.ranked(measured).getFirst().limit().measure().id().type().isMeasured();
+        boolean inHeadline = Breaches.ranked(measured)
+                .getFirst()
+                .limit()
+                .measure()
+                .id()
+                .type()
+                .isMeasured();
         String instead = check.before()
                 .map(before -> " instead of " + Durations.ofMicros(before))
                 .orElse("");

@@ -55,8 +55,9 @@ public final class CostSection {
     private static String remark(Result report) {
         List<Long> messages =
                 report.measured().stream().map(Measured::messages).distinct().toList();
-        String over =
-                messages.size() == 1 ? "averaged over " + PlainText.counted(messages.getFirst(), "message") : "on average";
+        String over = messages.size() == 1
+                ? "averaged over " + PlainText.counted(messages.getFirst(), "message")
+                : "on average";
         return messages.isEmpty() ? "" : over + SizeSections.atSize(report) + UnitNotes.title(report);
     }
 

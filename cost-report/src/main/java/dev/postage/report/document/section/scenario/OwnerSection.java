@@ -76,7 +76,8 @@ public final class OwnerSection {
                 .filter(each -> !each.segments().isEmpty())
                 .toList();
         if (!bars.isEmpty()) {
-            charts.add(new Block.BarChart(title, bars, members.getFirst().group().isPresent()));
+            charts.add(
+                    new Block.BarChart(title, bars, members.getFirst().group().isPresent()));
         }
     }
 

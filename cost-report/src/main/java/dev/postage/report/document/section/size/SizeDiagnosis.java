@@ -67,8 +67,9 @@ public final class SizeDiagnosis {
         }
         SizeDetails details = measured.scaling().get();
         List<WorseClass> worse = worseClasses(measured);
-        Complexity price =
-                worse.isEmpty() ? Complexity.LOGARITHMIC : worse.getFirst().curve().atLeast();
+        Complexity price = worse.isEmpty()
+                ? Complexity.LOGARITHMIC
+                : worse.getFirst().curve().atLeast();
         Predicate<Curve> wasWorse =
                 old -> old.formula().isPresent() && old.atLeast().isWorseThan(price);
         SizeSections.growing(details).stream()

@@ -165,8 +165,7 @@ public final class SuiteFailures {
         }
         for (TestSuite.Check check : suite.limits(Outcome.BROKEN)) {
             ChangedCode code = blamed.get(check.test());
-            List<CheckRow> rows =
-                    code == null ? unexplained : explained.computeIfAbsent(code, _ -> new ArrayList<>());
+            List<CheckRow> rows = code == null ? unexplained : explained.computeIfAbsent(code, _ -> new ArrayList<>());
             rows.add(tables.row(check, tables.label()));
         }
     }

@@ -93,8 +93,9 @@ public final class TimeTables {
     private static List<Mechanism> notable(Measured measured, Function<Mechanism, BigDecimal> size) {
         List<Mechanism> largest = largest(measured, size);
         return largest.stream()
-                .filter(each ->
-                        size.apply(each).compareTo(size.apply(largest.getFirst()).multiply(NOTABLE)) >= 0)
+                .filter(each -> size.apply(each)
+                                .compareTo(size.apply(largest.getFirst()).multiply(NOTABLE))
+                        >= 0)
                 .limit(MAX_ROWS)
                 .toList();
     }

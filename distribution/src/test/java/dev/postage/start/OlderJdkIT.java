@@ -1,0 +1,128 @@
+package dev.postage.start;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Starts {@code postage.jar} on a JDK that is too old to run it. */
+@Tag("ci")
+final class OlderJdkIT {
+    private static final String PROGRAM = """
+            public class Greeter {
+                public static void main(String[] arguments) {
+                    System.out.println("Java " + Runtime.version().feature() + " got " + arguments[1]);
+                }
+            }
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void compile() throws IOException {
+        String source =
+                Files.writeString(folder.resolve("Greeter.java"), PROGRAM).toString();
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "--release", "17", source))
+                .isZero();
+    }
+
+    @Test
+    void measuresOnTheJdkThatItWasStartedWith() throws Exception {
+        ProcessBuilder command = onJava17(
+                "count",
+                "--show-output",
+                "--varies",
+                "--no-lines",
+                "--at",
+                "1,2",
+                "--",
+                "-cp",
+                ".",
+                "Greeter",
+                "{n}",
+                "a+b \"100%\" *");
+        // JDK 25 refuses both
+        command.environment().put("JAVA_TOOL_OPTIONS", "-XX:-UseBiasedLocking -Djava.security.manager=allow");
+
+        assertThat(printedBy(command, 0)).contains("Java 17 got a+b \"100%\" *").doesNotContain("Java 25 got");
+    }
+
+    @Test
+    void findsItsOwnJdkOnThePathAndPassesOnTheExitCode() throws Exception {
+        ProcessBuilder command = onJava17("no-such-command");
+        command.environment().put("PATH", command.environment().remove("POSTAGE_JAVA_HOME") + "/bin");
+
+        assertThat(printedBy(command, 2)).contains("no-such-command");
+    }
+
+    @Test
+    void saysInOneSentenceWhatToInstall() throws Exception {
+        ProcessBuilder command = onJava17("--version");
+        command.environment().remove("POSTAGE_JAVA_HOME");
+        command.environment().put("PATH", folder.toString());
+
+        assertThat(printedBy(command, 1))
+                .contains("install a JDK 25", "POSTAGE_JAVA_HOME")
+                .hasLineCount(1);
+    }
+
+    @ParameterizedTest(name = "killed: {0}")
+    @ValueSource(booleans = {false, true})
+    void theSecondJvmEndsWithTheFirst(boolean killed) throws Exception {
+        // The command waits for its input, which another process holds open, so that the first JVM's end does not close
+        // it.
+        List<Process> pipeline = ProcessBuilder.startPipeline(
+                List.of(new ProcessBuilder("cat"), onJava17("amqp", "inspect", "--json", "--hex-lines", "-")));
+        try {
+            pipeline.getFirst().outputWriter().append("005375a00161\n").flush();
+            Process first = pipeline.getLast();
+            assertThat(first.inputReader().readLine()).startsWith("{\"ok\":true,");
+            ProcessHandle second = first.children().findFirst().orElseThrow();
+
+            assertThat(
+                            killed
+                                    ? first.toHandle().destroyForcibly()
+                                    : first.toHandle().destroy())
+                    .isTrue();
+
+            assertThat(first.waitFor()).isEqualTo(killed ? 137 : 143);
+            assertThat(killed ? second.onExit().get(2, TimeUnit.MINUTES).isAlive() : second.isAlive())
+                    .isFalse();
+        } finally {
+            pipeline.forEach(Process::destroyForcibly);
+        }
+    }
+
+    private ProcessBuilder onJava17(String... arguments) throws IOException {
+        List<String> words = new ArrayList<>(List.of(
+                InstalledJdk.home(17).resolve("bin/java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-jar",
+                PostageJar.BUILT.toAbsolutePath().toString()));
+        words.addAll(List.of(arguments));
+        ProcessBuilder command =
+                new ProcessBuilder(words).directory(folder.toFile()).redirectErrorStream(true);
+        command.environment().remove("JAVA_HOME");
+        command.environment().put("POSTAGE_JAVA_HOME", System.getProperty("java.home"));
+        return command;
+    }
+
+    private static String printedBy(ProcessBuilder command, int exitCode) throws Exception {
+        Process process = command.start();
+        String printed = process.inputReader().readAllAsString();
+        assertThat(process.waitFor()).as(printed).isEqualTo(exitCode);
+        return printed;
+    }
+}
