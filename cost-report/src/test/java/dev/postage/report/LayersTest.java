@@ -136,6 +136,50 @@ final class LayersTest {
     }
 
     @Test
+    void onlyReadersAndWritersOfStoredFilesSeeTheEntriesOfAFingerprint() {
+        List<String> rawEntries = List.of(
+                "Fingerprint.entries",
+                "Difference.name",
+                "StoredMetadata.write",
+                "RawCounts.fingerprint",
+                "Rows.fingerprint",
+                "Rows.entries",
+                "Measured.fingerprint",
+                "TestSuite.conditions");
+        Stream<String> users = MAIN.stream()
+                .filter(type -> !type.getPackageName().equals(ROOT + "runs"))
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(access -> !access.getOriginOwner().equals(access.getTargetOwner()))
+                .filter(access -> rawEntries.contains(access.getTargetOwner().getSimpleName() + "." + access.getName()))
+                .map(access -> access.getOriginOwner().getSimpleName())
+                .distinct();
+
+        assertThat(users)
+                .isSubsetOf(
+                        // counts files
+                        "RunConditions",
+                        "SuiteFingerprint",
+                        "SuiteReader",
+                        "SnapshotDifference",
+                        // baselines
+                        "BaselineReader",
+                        "BaselineWriter",
+                        "EntryMigration",
+                        "EntryUpdate",
+                        "PackageSummary",
+                        // JSON, whose shape the rows of a result have
+                        "ReportDocument",
+                        "Result",
+                        "RowMerger",
+                        "Rows",
+                        "ScenarioBuilder",
+                        "SuiteBuilder",
+                        // these print names and values as they are
+                        "IncomparabilityFormatter",
+                        "ReferenceSections");
+    }
+
+    @Test
     void noClassNameIsUsedTwice() {
         Stream<String> names = MAIN.stream()
                 .filter(JavaClass::isTopLevelClass)

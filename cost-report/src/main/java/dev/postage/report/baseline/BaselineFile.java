@@ -3,7 +3,6 @@ package dev.postage.report.baseline;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.runs.ServiceRow;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -50,19 +49,17 @@ public record BaselineFile(String name, boolean exists, SortedMap<String, Record
         return new BaselineFile(name, exists, all);
     }
 
-    /** The value of a fingerprint entry that all scenarios share; empty if they differ or lack it. */
-    public Optional<String> condition(String key) {
-        Set<Optional<String>> found = scenarios.values().stream()
-                .map(recorded ->
-                        Optional.ofNullable(recorded.fingerprint().entries().get(key)))
-                .collect(Collectors.toSet());
-        return found.size() == 1 ? found.iterator().next() : Optional.empty();
+    /** Whether it has scenarios, and all of them were measured without a compiler. */
+    public boolean wasInterpreted() {
+        return !scenarios.isEmpty()
+                && scenarios.values().stream()
+                        .allMatch(entry -> entry.fingerprint().wasInterpreted());
     }
 
     /** The entries that belong to services. */
     public List<ServiceRow> serviceRows() {
         return scenarios.values().stream()
-                .flatMap(entry -> ServiceRow.of(entry.fingerprint()).stream())
+                .flatMap(entry -> entry.metadata().serviceRow().stream())
                 .toList();
     }
 

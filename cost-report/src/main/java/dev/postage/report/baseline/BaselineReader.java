@@ -6,6 +6,7 @@ import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.baseline.syntax.SyntaxException;
 import dev.postage.report.files.TextFile;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.RunMetadata;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,8 +77,9 @@ final class BaselineReader {
     }
 
     /** Whether the conditions were recorded by a release that writes the current version, judging by a scenario's own. */
-    private static boolean isFromThisVersion(Map<String, String> conditions) {
-        return conditions.containsKey(Fingerprint.AGENT_VERSION) && !conditions.containsKey(Fingerprint.SAVED_BY);
+    private static boolean isFromThisVersion(RunMetadata stored) {
+        return stored.fingerprint().agentVersion().isPresent()
+                && !stored.markers().converted();
     }
 
     /**
@@ -86,8 +88,8 @@ final class BaselineReader {
      * @throws IOException if the file is damaged or cannot be read
      */
     static Fingerprint sharedConditions(Path file) throws IOException {
-        Function<List<Line>, Fingerprint> conditions =
-                lines -> Settings.fingerprint(ofSuite(lines, new SuiteFileReader()).shared);
+        Function<List<Line>, Fingerprint> conditions = lines ->
+                Settings.metadata(ofSuite(lines, new SuiteFileReader()).shared).fingerprint();
         return TextFile.parse(file, text -> parse(file.toString(), text, conditions));
     }
 
@@ -124,7 +126,7 @@ final class BaselineReader {
     }
 
     /** @param hadUnit whether an entry with these conditions must have been saved with the condition {@code unit} */
-    private SortedMap<String, Recorded> entries(Predicate<Map<String, String>> hadUnit) {
+    private SortedMap<String, Recorded> entries(Predicate<RunMetadata> hadUnit) {
         SortedMap<String, Recorded> entries = new TreeMap<>();
         Function<EntrySection, Settings> settings = Settings.reader(shared, columns);
         // frees each section's lines as its entry is made
@@ -135,7 +137,7 @@ final class BaselineReader {
         // the unit is the last line of a file, so any cut loses it
         entries.forEach((name, entry) -> {
             Map<String, String> conditions = entry.fingerprint().entries();
-            if (!converted && hadUnit.test(conditions) && !conditions.containsKey(Fingerprint.UNIT)) {
+            if (!converted && hadUnit.test(entry.metadata()) && !conditions.containsKey(Fingerprint.UNIT)) {
                 throw last.cutOff("the file ends without a 'condition unit' line for " + Line.quote(name));
             }
         });

@@ -12,6 +12,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Libraries;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.StoredMetadata;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -205,7 +206,7 @@ final class BaselineWriter {
 
     /** @param shareable leaves out those that renewing one scenario may change, which would move them in the file */
     private static List<String> conditions(Recorded entry, boolean shareable) {
-        return entry.fingerprint().entries().entrySet().stream()
+        return StoredMetadata.write(entry.metadata()).entrySet().stream()
                 .filter(condition -> !condition.getKey().startsWith(Fingerprint.PLACE))
                 .filter(condition -> !shareable || isShareable(condition.getKey()))
                 .map(condition -> escape(condition.getKey()) + " " + escapeLast(condition.getValue()))
@@ -214,7 +215,7 @@ final class BaselineWriter {
 
     /** The list of libraries is too long to repeat. */
     private static boolean isShareable(String condition) {
-        return !EntryUpdate.isIncidental(condition) || condition.equals(Libraries.VERSIONS);
+        return !Fingerprint.isIncidental(condition) || condition.equals(Libraries.VERSIONS);
     }
 
     private static List<String> shared(Collection<Recorded> entries, Function<Recorded, List<String>> items) {

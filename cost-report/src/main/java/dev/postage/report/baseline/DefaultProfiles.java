@@ -4,7 +4,7 @@ import dev.postage.agent.counts.LiveMemory;
 import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Spread;
-import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.RunMetadata;
 import dev.postage.report.runs.ServiceRow;
 import java.util.List;
 import java.util.Optional;
@@ -14,10 +14,11 @@ import java.util.stream.Stream;
 final class DefaultProfiles {
     private DefaultProfiles() {}
 
-    static List<DefaultLimit> limits(Fingerprint conditions, List<MetricId> metrics, Spread spread) {
-        Optional<ServiceRow> row = ServiceRow.of(conditions);
+    static List<DefaultLimit> limits(RunMetadata metadata, List<MetricId> metrics, Spread spread) {
+        Optional<ServiceRow> row = metadata.serviceRow();
         if (row.isEmpty()) {
-            return DefaultLimit.of(conditions.countsRequests() ? LimitProfile.ENDPOINT : LimitProfile.PROGRAM, metrics);
+            return DefaultLimit.of(
+                    metadata.fingerprint().countsRequests() ? LimitProfile.ENDPOINT : LimitProfile.PROGRAM, metrics);
         }
         if (row.get().isEndpoint()) {
             return DefaultLimit.of(LimitProfile.ENDPOINT, metrics);
@@ -27,7 +28,7 @@ final class DefaultProfiles {
         }
         List<MetricId> retained =
                 MetricId.standardAnd(List.of(LiveMemory.OBJECTS, LiveMemory.BYTES, LiveMemory.DIRECT));
-        if (!conditions.entries().containsKey(ServiceRow.CONSUMERS_ENTRY)) {
+        if (metadata.observations().consumers().isEmpty()) {
             return DefaultLimit.of(LimitProfile.SERVICE_TOTAL, retained);
         }
         return DefaultLimit.of(

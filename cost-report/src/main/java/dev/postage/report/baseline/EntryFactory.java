@@ -5,11 +5,11 @@ import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.RunMetadata;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Creates the baseline entry for a newly measured cost. */
@@ -19,18 +19,16 @@ final class EntryFactory {
     static Recorded of(Cost cost) {
         boolean varies = cost.scenario().expectation() == Expectation.VARIES
                 && cost.stability().repeats().size() > 1;
-        Fingerprint conditions = cost.runs().fingerprint();
-        RecordedScope scope = new RecordedScope(
-                varies ? conditions.with(Map.of(Fingerprint.EXPECT, "varies")) : conditions,
-                Recorded.CoverageSize.of(cost.runs()),
-                Set.of());
+        RunMetadata metadata =
+                cost.runs().metadata().with(new RunMetadata.Markers(/* converted= */ false, varies, Optional.empty()));
+        RecordedScope scope = new RecordedScope(metadata, Recorded.CoverageSize.of(cost.runs()), Set.of());
         RecordedBreakdown breakdown = new RecordedBreakdown(
                 cost.methods(),
                 cost.breakdown().types(),
                 TimeEstimate.pricesId(),
                 cost.lines().recorded());
         Spread spread = varies ? spreadOfRepeats(cost) : spreadOfJvms(cost);
-        List<DefaultLimit> limits = DefaultProfiles.limits(conditions, cost.metrics(), cost.spread());
+        List<DefaultLimit> limits = DefaultProfiles.limits(metadata, cost.metrics(), cost.spread());
         return new Recorded(cost.figures(), spread, cost.scaling(), breakdown, scope, limits);
     }
 

@@ -5,12 +5,13 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Items;
-import dev.postage.report.runs.Observations;
-import dev.postage.report.runs.ServiceRow;
+import dev.postage.report.runs.RunMetadata;
+import dev.postage.report.runs.StoredMetadata;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -36,11 +37,11 @@ final class EntryMigration {
     private static final long MIN_AGENT_CLASSES = 157;
 
     private final Recorded entry;
-    private final Map<String, String> stored;
+    private final Fingerprint stored;
 
     private EntryMigration(Recorded entry) {
         this.entry = entry;
-        this.stored = entry.fingerprint().entries();
+        this.stored = entry.fingerprint();
     }
 
     static Recorded of(Recorded entry) {
@@ -49,30 +50,30 @@ final class EntryMigration {
     }
 
     private boolean isNeeded() {
-        return stored.containsKey(Fingerprint.SAVED_BY)
-                || EARLIER_AGENT
-                        .matcher(stored.getOrDefault(Fingerprint.AGENT_VERSION, ""))
-                        .matches();
+        return entry.metadata().markers().converted()
+                || EARLIER_AGENT.matcher(stored.agentVersion().orElse("")).matches();
     }
 
     private Recorded migrated() {
-        Fingerprint conditions = conditions();
-        RecordedScope scope = new RecordedScope(conditions, coverage(), omissions(conditions));
+        RunMetadata metadata = metadata();
+        RecordedScope scope = new RecordedScope(metadata, coverage(), omissions(metadata));
         return new Recorded(entry.figures(), entry.spread(), entry.scaling(), entry.breakdown(), scope, limits());
     }
 
-    private Fingerprint conditions() {
-        String inside = stored.getOrDefault(Fingerprint.INSIDE, "");
+    private RunMetadata metadata() {
+        String inside = stored.inside().orElse("");
         if (!inside.endsWith(FOLLOWING)) {
-            return entry.fingerprint();
+            return entry.metadata();
         }
-        return entry.fingerprint()
-                .with(Map.of(Fingerprint.INSIDE, inside.replace(FOLLOWING, ""), Observations.FOLLOWED_TASKS, "true"));
+        Map<String, String> entries = StoredMetadata.write(entry.metadata());
+        entries.putAll(
+                Map.of(Fingerprint.INSIDE, inside.replace(FOLLOWING, ""), StoredMetadata.FOLLOWED_TASKS, "true"));
+        return StoredMetadata.read(entries);
     }
 
     private CoverageSize coverage() {
         CoverageSize size = entry.scope().coverage();
-        if (!"unpackaged".equals(stored.get(Fingerprint.AGENT_VERSION)) || size.excluded() < MIN_AGENT_CLASSES) {
+        if (!stored.agentVersion().equals(Optional.of("unpackaged")) || size.excluded() < MIN_AGENT_CLASSES) {
             return size;
         }
         return new CoverageSize(size.classes(), size.hidden(), size.excluded() - MIN_AGENT_CLASSES, size.failed());
@@ -83,7 +84,7 @@ final class EntryMigration {
         List<DefaultLimit> limits = new ArrayList<>(entry.defaultLimits());
         List<MetricId> limited = limits.stream().map(DefaultLimit::metric).toList();
         for (DefaultLimit limit :
-                DefaultProfiles.limits(entry.fingerprint(), entry.figures().metrics(), entry.spread())) {
+                DefaultProfiles.limits(entry.metadata(), entry.figures().metrics(), entry.spread())) {
             if (!limited.contains(limit.metric())) {
                 limits.add(limit);
             }
@@ -91,9 +92,9 @@ final class EntryMigration {
         return limits;
     }
 
-    private Set<Omission> omissions(Fingerprint conditions) {
+    private Set<Omission> omissions(RunMetadata metadata) {
         Set<Omission> omissions = EnumSet.noneOf(Omission.class);
-        if (stored.containsKey(Fingerprint.INSIDE) && !conditions.entries().containsKey(Observations.FOLLOWED_TASKS)) {
+        if (stored.inside().isPresent() && !metadata.observations().followedTasks()) {
             omissions.add(Omission.HANDED_OVER_TASKS);
         }
         if (!has(MetricType.BYTES_DIRECT)) {
@@ -102,15 +103,17 @@ final class EntryMigration {
         if (WITHOUT_VIRTUAL_THREADS.contains(entry.breakdown().prices())) {
             omissions.add(Omission.VIRTUAL_THREADS);
         }
-        if ("work".equals(stored.get(Fingerprint.CLOCK)) && !stored.containsKey(Observations.DATE)) {
+        if (stored.requestedWorkClock()
+                && stored.whyRealClock().isEmpty()
+                && metadata.observations().date().isEmpty()) {
             omissions.add(Omission.REAL_DATE);
         }
-        if (ServiceRow.of(conditions).isPresent()
-                && stored.getOrDefault("service.rows", "1").equals("1")) {
+        if (metadata.serviceRow().isPresent()
+                && stored.entries().getOrDefault("service.rows", "1").equals("1")) {
             omissions.add(Omission.HANDLERS);
         }
         // every agent that counts the rows of queries also handles the next two
-        if (!has(MetricType.SQL_ROWS) && conditions.countsRequests()) {
+        if (!has(MetricType.SQL_ROWS) && stored.countsRequests()) {
             omissions.add(Omission.AWAITED_ANSWERS);
         }
         if (!has(MetricType.SQL_ROWS) && retainsWeakEntries()) {

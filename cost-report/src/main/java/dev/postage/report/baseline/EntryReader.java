@@ -44,7 +44,7 @@ final class EntryReader {
                 settings.metrics());
 
         RecordedScope scope =
-                new RecordedScope(settings.conditions(), wholeRuns ? coverage() : CoverageSize.NONE, Set.of());
+                new RecordedScope(settings.metadata(), wholeRuns ? coverage() : CoverageSize.NONE, Set.of());
         RecordedBreakdown breakdown =
                 new RecordedBreakdown(methods(), types(), work.prices(), SourceLineFormat.read(own, columns, messages));
         Spread spread = spread(steady).plus(builtIn.lowest(), builtIn.highest()).plus(work.lowest(), work.highest());

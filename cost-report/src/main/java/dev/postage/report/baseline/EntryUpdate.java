@@ -12,16 +12,16 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Libraries;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.PlatformChange;
+import dev.postage.report.runs.RunMetadata;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.runs.Tally;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -38,20 +38,20 @@ record EntryUpdate(Recorded earlier, Recorded now) {
             PlatformChange.PROGRAM_DIGEST,
             PlatformChange.ARGUMENTS_DIGEST,
             Libraries.VERSIONS,
-            Observations.DATE,
-            Observations.JDK_CLASSES,
-            Observations.SOCKET_OPTIONS,
-            Observations.TEST_INPUTS,
-            Observations.TEST_SHARED);
+            StoredMetadata.DATE,
+            Fingerprint.JDK_CLASSES,
+            StoredMetadata.SOCKET_OPTIONS,
+            Fingerprint.TEST_INPUTS,
+            StoredMetadata.TEST_SHARED);
 
     /** The entry to save. It always has the metrics and default limits of the new measurement. */
     Recorded merged() {
         Figures before = earlier.figures();
         Figures after = now.figures();
         if (before.messages() != after.messages()
-                || !sameConditions()
+                || !earlier.metadata().changedConditions(now.metadata()).isEmpty()
                 || !earlier.scaling().map(Scaling::sizes).equals(now.scaling().map(Scaling::sizes))
-                || earlier.fingerprint().isFromOtherRelease(now.fingerprint())
+                || earlier.isFromOtherRelease(now.fingerprint())
                 || earlier.declaredToVary() != now.declaredToVary()) {
             return now;
         }
@@ -71,7 +71,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                     figures, now.spread(), now.scaling(), now.breakdown(), now.scope(), now.defaultLimits());
         }
         Optional<Scaling> scaling = CurveNoise.explains(earlier, now) ? earlier.scaling() : now.scaling();
-        RecordedScope scope = now.scope().with(earlier.fingerprint().with(alwaysRenewed()));
+        RecordedScope scope = now.scope().with(keptMetadata());
         return new Recorded(figures, earlier.spread(), scaling, keptBreakdown(), scope, now.defaultLimits());
     }
 
@@ -97,23 +97,12 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 .toList();
     }
 
-    /**
-     * Whether an entry of a fingerprint describes the program or the agent's release, which never prevents a
-     * comparison.
-     */
-    static boolean isIncidental(String name) {
-        return name.startsWith(Fingerprint.PROGRAM) || name.equals(Fingerprint.AGENT_VERSION);
-    }
-
-    private Map<String, String> alwaysRenewed() {
-        Map<String, String> entries = new TreeMap<>(now.fingerprint().entries());
-        entries.keySet().retainAll(ALWAYS_RENEWED);
-        return entries;
-    }
-
-    private boolean sameConditions() {
-        return earlier.fingerprint().differencesTo(now.fingerprint()).stream()
-                .allMatch(difference -> isIncidental(difference.name()));
+    private RunMetadata keptMetadata() {
+        Map<String, String> renewed = StoredMetadata.write(now.metadata());
+        renewed.keySet().retainAll(ALWAYS_RENEWED);
+        Map<String, String> entries = StoredMetadata.write(earlier.metadata());
+        entries.putAll(renewed);
+        return StoredMetadata.read(entries);
     }
 
     /** Whether both would list the same methods and types by name. Otherwise the earlier lines do not fit the new prefixes. */

@@ -98,7 +98,7 @@ record Noise(Recorded lower, Recorded higher, Measure measure) {
     /** A service's spread comes from one JVM, and the metrics that its rows do not limit follow the timing of its threads. */
     private boolean isServiceNoise() {
         MetricId metric = measure.id();
-        Optional<ServiceRow> row = ServiceRow.of(lower.fingerprint());
+        Optional<ServiceRow> row = lower.metadata().serviceRow();
         if (row.isEmpty() || metric.type().onRequest()) {
             return false;
         }

@@ -3,8 +3,8 @@ package dev.postage.report.baseline;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.Observations.DateRead;
 import dev.postage.report.runs.time.Work;
-import java.util.Map;
 
 /** Something that a new measurement includes, and a stored entry does not. */
 public enum Omission {
@@ -26,15 +26,15 @@ public enum Omission {
     /** Whether this makes the entry's value unfit for a comparison with that of a new measurement. */
     public boolean affects(MetricId id, Recorded now) {
         MetricType metric = id.type();
-        Map<String, String> conditions = now.fingerprint().entries();
+        Observations seen = now.metadata().observations();
         return switch (this) {
-            case HANDED_OVER_TASKS -> conditions.containsKey(Observations.FOLLOWED_TASKS);
+            case HANDED_OVER_TASKS -> seen.followedTasks();
             case AWAITED_ANSWERS ->
                 metric == MetricType.SOCKET_ROUND_TRIPS && id.of(now.figures().steady()) > 0;
             case DIRECT_BUFFERS -> metric.isTime() && now.quantity(Work.DIRECT_BUFFER_BYTE) > 0;
             case VIRTUAL_THREADS -> metric.isTime() && now.quantity(Work.VIRTUAL_THREAD_START) > 0;
             case STALE_ENTRIES -> metric.isRetained();
-            case REAL_DATE -> conditions.getOrDefault(Observations.DATE, "").startsWith(Observations.REAL);
+            case REAL_DATE -> seen.read(DateRead.Real.class);
             case HANDLERS -> !metric.isRetained();
         };
     }

@@ -5,9 +5,9 @@ import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.SourceNames;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +49,9 @@ final class PackageSummary {
 
     /** The entry as it is committed. */
     static Recorded of(Recorded entry) {
-        SortedMap<String, String> conditions = new TreeMap<>(entry.fingerprint().entries());
+        SortedMap<String, String> conditions = StoredMetadata.write(entry.metadata());
         conditions.keySet().removeIf(name -> name.startsWith(Fingerprint.PROGRAM) && !isStable(name));
-        Recorded stable = entry.with(new Fingerprint(conditions));
+        Recorded stable = entry.with(StoredMetadata.read(conditions));
         if (isSummary(entry)) {
             return stable;
         }
@@ -67,8 +67,8 @@ final class PackageSummary {
     private static boolean isStable(String name) {
         return EntryUpdate.ALWAYS_RENEWED.contains(name)
                 || name.startsWith(Fingerprint.PLACE)
-                || name.equals(Fingerprint.EXPECT)
-                || name.equals(Observations.FOLLOWED_TASKS);
+                || name.equals(StoredMetadata.EXPECT)
+                || name.equals(StoredMetadata.FOLLOWED_TASKS);
     }
 
     /** The source lines still have the instructions of each own method, so a failure names it all the same. */

@@ -3,7 +3,6 @@ package dev.postage.report.baseline;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Items;
-import dev.postage.report.runs.ServiceRow;
 import java.util.Map;
 
 /**
@@ -30,7 +29,7 @@ public final class PooledLocks {
         if (metric.type() != MetricType.LOCKS_SHARED && metric.type() != MetricType.LOCKS_READ) {
             return false;
         }
-        return ServiceRow.of(entry.fingerprint()).isPresent()
+        return entry.metadata().serviceRow().isPresent()
                 || (entry.figures().steady().extra(MetricType.HANDOFFS.key()) > 0 && !Noise.isExact(entry, metric));
     }
 }

@@ -17,6 +17,7 @@ import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.OwnCode;
+import dev.postage.report.runs.RunMetadata;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.SourceNames;
 import dev.postage.report.runs.Tally;
@@ -47,7 +48,7 @@ public record Recorded(
         List<DefaultLimit> defaultLimits) {
 
     public Recorded {
-        breakdown = breakdown.withStableNames(OwnCode.of(scope.fingerprint()));
+        breakdown = breakdown.withStableNames(OwnCode.of(scope.metadata().fingerprint()));
         defaultLimits = defaultLimits.stream().sorted(DefaultLimit.ORDER).toList();
     }
 
@@ -56,9 +57,18 @@ public record Recorded(
         return EntryFactory.of(cost);
     }
 
+    public RunMetadata metadata() {
+        return scope.metadata();
+    }
+
     /** The conditions that the numbers depend on. */
     public Fingerprint fingerprint() {
-        return scope.fingerprint();
+        return metadata().fingerprint();
+    }
+
+    /** Whether another release of Postage saved it than the one that made this measurement. */
+    public boolean isFromOtherRelease(Fingerprint now) {
+        return metadata().markers().converted() || !fingerprint().agentVersion().equals(now.agentVersion());
     }
 
     /** As in {@link RecordedBreakdown}. */
@@ -73,7 +83,7 @@ public record Recorded(
 
     /** Whether the scenario was declared to vary and measured several times, so that its spread is known. */
     public boolean declaredToVary() {
-        return fingerprint().entries().containsKey(Fingerprint.EXPECT);
+        return metadata().markers().declaredToVary();
     }
 
     /** The built-in metrics that this entry measured and limits by default, and that are not among the given ones. */
@@ -221,6 +231,10 @@ public record Recorded(
 
     /** This entry with other conditions. */
     public Recorded with(Fingerprint other) {
+        return with(metadata().with(other));
+    }
+
+    public Recorded with(RunMetadata other) {
         return new Recorded(figures, spread, scaling, breakdown, scope.with(other), defaultLimits);
     }
 

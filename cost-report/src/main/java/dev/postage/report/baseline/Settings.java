@@ -4,6 +4,8 @@ import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.RunMetadata;
+import dev.postage.report.runs.StoredMetadata;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param metrics those that were measured, the standard ones first
  */
-record Settings(Columns columns, List<MetricId> metrics, List<DefaultLimit> limits, Fingerprint conditions) {
+record Settings(Columns columns, List<MetricId> metrics, List<DefaultLimit> limits, RunMetadata metadata) {
     /** The kinds of lines that an entry can inherit. */
     static final Set<String> KINDS = Set.of("metrics", "limits", "condition", "place");
 
@@ -32,7 +34,7 @@ record Settings(Columns columns, List<MetricId> metrics, List<DefaultLimit> limi
         Columns columns = standard.measuring(inherited("metrics", shared, own).stream()
                 .flatMap(fields -> Columns.metrics(fields).stream())
                 .toList());
-        return new Settings(columns, List.copyOf(columns.measured()), limits(shared, own), fingerprint(shared, own));
+        return new Settings(columns, List.copyOf(columns.measured()), limits(shared, own), metadata(shared, own));
     }
 
     /** The line is required even if it is empty, so that losing it does not let all growth pass. */
@@ -59,8 +61,8 @@ record Settings(Columns columns, List<MetricId> metrics, List<DefaultLimit> limi
         return Stream.concat(shared.all(kind).stream(), own.all(kind).stream()).toList();
     }
 
-    /** The conditions that these sections state; a later section overrides an earlier one. */
-    static Fingerprint fingerprint(EntrySection... sections) {
+    /** What these sections state; a later section overrides an earlier one. */
+    static RunMetadata metadata(EntrySection... sections) {
         SortedMap<String, String> conditions = new TreeMap<>();
         for (EntrySection section : sections) {
             section.all("condition").forEach(fields -> conditions.put(fields.name(), fields.rest()));
@@ -70,6 +72,6 @@ record Settings(Columns columns, List<MetricId> metrics, List<DefaultLimit> limi
                 }
             }
         }
-        return new Fingerprint(conditions);
+        return StoredMetadata.read(conditions);
     }
 }

@@ -7,6 +7,7 @@ import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Load;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Fingerprint.CountedThreads;
 import dev.postage.report.runs.RowRules;
 import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.runs.ThreadFilter;
@@ -29,10 +30,8 @@ record BaselineConditions(Optional<BaselineFile> baseline) {
      */
     public ScenarioPlan in(ScenarioPlan plan, Optional<Clock> asked) {
         Optional<Fingerprint> recorded = recorded(plan.name());
-        boolean countedAll = recorded.map(fingerprint -> fingerprint.entries().get(Fingerprint.THREADS))
-                .filter(String::isEmpty)
-                .isPresent();
-        Clock clock = asked.or(() -> recorded.map(BaselineConditions::clock))
+        boolean countedAll = recorded.map(Fingerprint::threads).equals(Optional.of(CountedThreads.PROGRAM));
+        Clock clock = asked.or(() -> recorded.map(it -> it.requestedWorkClock() ? Clock.WORK : Clock.REAL))
                 .orElse(plan.rules().clock());
         ScenarioPlan adapted = (plan.rules().threads().isByDeliveries() && countedAll
                         ? plan.counting(ThreadFilter.standard())
@@ -60,11 +59,6 @@ record BaselineConditions(Optional<BaselineFile> baseline) {
         return plan.load()
                 .map(load -> plan.withLoad(new Load(load.command(), load.ready(), rows)))
                 .orElse(plan);
-    }
-
-    private static Clock clock(Fingerprint recorded) {
-        // the entry exists whenever the work clock was requested, even if the program could not get it
-        return recorded.entries().containsKey(Fingerprint.CLOCK) ? Clock.WORK : Clock.REAL;
     }
 
     private Optional<Fingerprint> recorded(String scenario) {

@@ -2,13 +2,13 @@ package dev.postage.report.check;
 
 import dev.postage.report.console.Session;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Mode;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Broker;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
-import dev.postage.report.runs.Fingerprint;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +33,8 @@ public record Job(Gate gate, Request request, MessageCount messages, Duration ti
 
     /** An engine for it, which ends with the session. */
     Engine engine(Session session) throws LaunchException {
-        return session.engine(timeLimit, broker, request.judge().condition(Fingerprint.MODE));
+        Optional<Mode> mode = request.judge().baselineWasInterpreted() ? Optional.of(Mode.XINT) : Optional.empty();
+        return session.engine(timeLimit, broker, mode);
     }
 
     List<ScenarioPlan> plans() {

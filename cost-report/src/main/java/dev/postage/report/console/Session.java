@@ -87,7 +87,7 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) {
      * @param baselineMode the mode that the baseline was measured in, which is the default
      * @throws LaunchException if the JVM cannot be measured
      */
-    public Engine engine(Duration timeLimit, Optional<Broker> broker, Optional<String> baselineMode)
+    public Engine engine(Duration timeLimit, Optional<Broker> broker, Optional<Mode> baselineMode)
             throws LaunchException {
         PrintStream output = settings.showsOutput() ? console.err() : Processes.discarding();
         return hold(new Setting(jvm(baselineMode), settings.timeLimit().orElse(timeLimit), broker, output));
@@ -137,10 +137,9 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) {
         return cleanup.hold(() -> new Engine(setting), Engine::close).value();
     }
 
-    private ChildJvm jvm(Optional<String> baselineMode) throws LaunchException {
+    private ChildJvm jvm(Optional<Mode> baselineMode) throws LaunchException {
         JavaHome home = java(settings.java(), console);
-        Optional<Mode> asked = settings.mode()
-                .or(() -> baselineMode.filter(Mode.XINT.word()::equals).map(_ -> Mode.XINT));
+        Optional<Mode> asked = settings.mode().or(() -> baselineMode);
         Mode mode = asked.orElseGet(() -> Mode.quickest(home));
         ChildJvm jvm = Setting.jvm(home, mode, console.environment());
         if (!mode.exactOn(home)) {

@@ -6,6 +6,7 @@ import static dev.postage.report.runs.NoiseThresholds.TIMER_INSTRUCTIONS_PER_MIC
 
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Fingerprint.CountedThreads;
 import dev.postage.report.runs.Middle;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
@@ -57,8 +58,9 @@ public final class BackgroundCost {
     /** The cost with these metrics if only some threads or methods are counted, even if there are no others yet. */
     static Cost addedTo(Cost cost, List<RunSet> measurements) {
         Fingerprint conditions = cost.runs().fingerprint();
-        boolean selects = !Set.of("", "*").contains(conditions.entries().getOrDefault(Fingerprint.THREADS, ""))
-                || conditions.entries().containsKey(Fingerprint.INSIDE);
+        boolean selects = conditions.threads() == CountedThreads.DELIVERING
+                || conditions.threads() == CountedThreads.NAMED
+                || conditions.inside().isPresent();
         // beside a test's requests runs its client, and a service has a row for its background
         return selects && !conditions.countsRequests() && cost.serviceRow().isEmpty()
                 ? addedTo(addedTo(cost, METRIC, measurements), BYTES, measurements)

@@ -144,7 +144,7 @@ public record Cost(
 
     /** The part of a service that it belongs to; empty for any other program. */
     public Optional<ServiceRow> serviceRow() {
-        return ServiceRow.of(runs.fingerprint());
+        return runs.metadata().serviceRow();
     }
 
     /** The JVMs that were discarded as outliers. */

@@ -5,7 +5,6 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
-import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.runs.Tally;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -105,7 +104,7 @@ final class CostCalculator {
     }
 
     private boolean isService() {
-        return ServiceRow.of(measurements.getFirst().fingerprint()).isPresent();
+        return measurements.getFirst().metadata().serviceRow().isPresent();
     }
 
     /** The larger run minus the smaller one, in the median measurement. */

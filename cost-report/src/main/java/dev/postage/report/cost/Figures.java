@@ -1,7 +1,6 @@
 package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.RunSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +26,7 @@ public record Figures(long messages, Counts steady, Counts cold, Counts run, Lis
     /** The totals of a set of runs. The steady cost comes from the delivery windows if the runs have them. */
     public static Figures of(RunSet runs) {
         return new Figures(
-                Operations.in(runs),
+                runs.messages() * runs.fingerprint().operationsPerDelivery(),
                 runs.steady().total(),
                 runs.cold().whole().total(),
                 runs.upper().whole().total(),

@@ -5,7 +5,6 @@ import dev.postage.report.runs.Items;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.RetainedMemory;
 import dev.postage.report.runs.RunSet;
-import dev.postage.report.runs.ServiceRow;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -30,8 +29,7 @@ final class RetainedCosts {
     private RetainedCosts(List<RunSet> measurements, List<String> labels) {
         this.byMeasurement = measurements.stream().map(RetainedMemory::of).toList();
         List<Counts> each = byMeasurement.stream().flatMap(List::stream).toList();
-        this.all =
-                ServiceRow.of(measurements.getFirst().fingerprint()).isPresent() ? List.of(inEveryRound(each)) : each;
+        this.all = measurements.getFirst().metadata().serviceRow().isPresent() ? List.of(inEveryRound(each)) : each;
         this.labels = labels;
     }
 

@@ -2,6 +2,7 @@ package dev.postage.report.launch;
 
 import dev.postage.report.code.classpath.OwnPackages;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.ThreadFilter;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,16 +171,16 @@ public record ScenarioPlan(
         return program.mentions(QUEUE);
     }
 
-    /** The packages of the program's own code, as {@link OwnPackages#entries} lists them. */
-    public String ownPackages(OwnPackages finder) {
-        return codeEntries(finder).get(Fingerprint.PACKAGES);
+    /** The packages and classes of the program's own code, sorted; empty if all its classes are in no package. */
+    public List<String> ownPackages(OwnPackages finder) {
+        return OwnCode.of(codeFingerprint(finder)).prefixes().stream().sorted().toList();
     }
 
-    /** The entries of its fingerprint that list its own packages and its libraries. */
-    public Map<String, String> codeEntries(OwnPackages finder) {
+    /** The part of its fingerprint that lists its own packages and its libraries. */
+    public Fingerprint codeFingerprint(OwnPackages finder) {
         List<String> methods = new ArrayList<>(rules.deliveryPoints());
         methods.addAll(rules.inside());
-        return finder.entries(program.classPath(), testOrBenchmark(), methods);
+        return finder.fingerprint(program.classPath(), testOrBenchmark(), methods);
     }
 
     private Optional<String> testOrBenchmark() {

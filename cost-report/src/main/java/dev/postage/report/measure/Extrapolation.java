@@ -6,7 +6,6 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.Operations;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +29,7 @@ record Extrapolation(Counts steady, long deliveries) {
     static Extrapolation of(Cost cost) {
         return new Extrapolation(
                 cost.figures().steady(),
-                cost.figures().messages() / Operations.perDelivery(cost.runs().fingerprint()));
+                cost.figures().messages() / cost.runs().fingerprint().operationsPerDelivery());
     }
 
     /** The values of N to try first, shortest first. Unlike a cost, its lines can be read from a single message. */

@@ -20,7 +20,6 @@ import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.LoopIterations;
 import dev.postage.report.runs.MethodEntries;
-import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
@@ -91,7 +90,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
         if (run.activity().iterations().isEmpty()) {
             return LineCosts.failed("the message loop is gone");
         }
-        watched.addAll(RepeatedCall.in(run.fingerprint().entries()));
+        watched.addAll(run.scope().repeats());
         return lines(afterWarmUp(run), earlier, classes, sources);
     }
 
@@ -161,7 +160,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
      */
     private CallTree tree(Cost cost, long messages, Counts steady, List<String> classes)
             throws LaunchException, InterruptedException {
-        long deliveries = messages / Operations.perDelivery(cost.runs().fingerprint());
+        long deliveries = messages / cost.runs().fingerprint().operationsPerDelivery();
         Extrapolation whole = new Extrapolation(steady, deliveries);
         // the largest size decides, because the runs of all sizes add up
         boolean takesMinutes = Extrapolation.of(cost).isFarOver();
@@ -184,7 +183,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
             Run run = runs.withOneDate(() -> runs.runByLine(larger, classes, deliveries));
             CallTree tree = afterWarmUp(run);
             if (whole.isMatchedBy(tree.total(), cost.metrics())) {
-                watched.addAll(RepeatedCall.in(run.fingerprint().entries()));
+                watched.addAll(run.scope().repeats());
                 return tree;
             }
         }
@@ -213,12 +212,12 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
             throws LaunchException, InterruptedException {
         if (runs.plan().hasDeliveryPoint()) {
             Run run = runs.runByLine(larger, classes, smaller);
-            watched.addAll(RepeatedCall.in(run.fingerprint().entries()));
+            watched.addAll(run.scope().repeats());
             return afterWarmUp(run);
         }
         CallTree fewer = runs.runByLine(smaller, classes, 0).activity().paths().measured(false);
         Run run = runs.runByLine(larger, classes, 0);
-        watched.addAll(RepeatedCall.in(run.fingerprint().entries()));
+        watched.addAll(run.scope().repeats());
         return priced(run, run.activity().paths().measured(false).minus(fewer));
     }
 

@@ -9,7 +9,6 @@ import dev.postage.report.cost.size.SizeSample;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runs.LineCost;
-import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.RunSet;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +43,7 @@ record PeakMeasurement(NotifyingRunner runs, RunSet counted) {
     /** Returns what adds the sizes and the peak memory to a cost. */
     UnaryOperator<Cost> with(SizeCosts sizes) throws LaunchException, InterruptedException {
         SortedMap<Long, Peak> bySize = new TreeMap<>();
-        long operations = Operations.perDelivery(counted.fingerprint());
+        long operations = counted.fingerprint().operationsPerDelivery();
         for (SizeSample sample : sizes.samples()) {
             long bytes = sample.total().bytes() / sample.messages() * operations;
             bySize.put(sample.size(), measure(runs.plan().atSize(sample.size()), bytes));

@@ -16,10 +16,11 @@ import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.runner.RunObservations;
 import dev.postage.report.runs.FailureKind;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
+import dev.postage.report.runs.RunMetadata;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -110,7 +112,7 @@ record ScenarioMeasurement(
         return Optional.of(new Failed(name, message, FailureKind.SPINNING));
     }
 
-    /** Notes in the runs' fingerprints if they have found what earlier ones stored. */
+    /** Notes in the runs' observations if they have found what earlier ones stored. */
     private List<RunSet> withStoredState(List<RunSet> measurements, List<Run> made)
             throws LaunchException, InterruptedException {
         ScenarioPlan plan = planned.plan();
@@ -120,7 +122,10 @@ record ScenarioMeasurement(
         if (metric.isEmpty()) {
             return measurements;
         }
-        return observing(measurements, Observations.STORED, metric.get().label());
+        return withMetadata(
+                measurements,
+                metadata -> metadata.observing(
+                        seen -> seen.withStoredMetric(metric.get().label())));
     }
 
     private String jdkClasses(Cost cost) throws LaunchException {
@@ -134,8 +139,8 @@ record ScenarioMeasurement(
         }
     }
 
-    private static List<RunSet> observing(List<RunSet> measurements, String name, String value) {
-        return measurements.stream().map(each -> each.observing(name, value)).toList();
+    private static List<RunSet> withMetadata(List<RunSet> measurements, UnaryOperator<RunMetadata> change) {
+        return measurements.stream().map(each -> each.withMetadata(change)).toList();
     }
 
     private Strategies strategies() throws LaunchException, InterruptedException {
@@ -164,7 +169,9 @@ record ScenarioMeasurement(
         List<RunSet> measurements = counted;
         Judged judged = judged(measurements, further);
         if (series.confirmed() || judged.build().isPresent()) {
-            measurements = observing(counted, Observations.JDK_CLASSES, jdkClasses(judged.cost()));
+            Map<String, String> digest = Map.of(Fingerprint.JDK_CLASSES, jdkClasses(judged.cost()));
+            measurements = withMetadata(
+                    counted, metadata -> metadata.with(metadata.fingerprint().with(digest)));
             judged = judged(measurements, further);
         }
         boolean needsLiveMemory = series.retained()

@@ -23,10 +23,9 @@ import dev.postage.report.verdict.ScenarioResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -65,20 +64,20 @@ record ServiceMeasurement(
         UncountedRuns.warning(rounds).ifPresent(service::warn);
 
         List<ServiceRow> rows = rows(jvms);
-        Map<String, String> consumers = consumers(first.largest());
+        Optional<List<String>> consumers = consumers(first.largest());
         List<Judged> judged = new ArrayList<>();
         for (ServiceRow row : rows) {
             boolean holdsRest = rows.size() == 1 || row.name().equals(ServiceRow.BACKGROUND);
-            Cost cost = cost(row, jvms, holdsRest ? consumers : Map.of());
+            Cost cost = cost(row, jvms, holdsRest ? consumers : Optional.empty());
             judged.add(judged(first.smaller().addedTo(cost, sizes, service.listener())));
         }
         counted.accept(withMissingEndpoints(judged));
         service.listener().counted(List.copyOf(judged));
         return withMissingEndpoints(
-                new ServicePaths(service).withLines(judged, request, !consumers.isEmpty(), this::judged));
+                new ServicePaths(service).withLines(judged, request, consumers.isPresent(), this::judged));
     }
 
-    private Cost cost(ServiceRow row, List<ServiceRuns> jvms, Map<String, String> consumers) {
+    private Cost cost(ServiceRow row, List<ServiceRuns> jvms, Optional<List<String>> consumers) {
         List<RunSet> measurements = new ArrayList<>();
         jvms.forEach(jvm -> measurements.addAll(jvm.measurements(row, consumers)));
         return Cost.of(Scenario.of(row.scenario(), Expectation.OPEN), List.copyOf(measurements), request.owners());
@@ -95,20 +94,18 @@ record ServiceMeasurement(
         return results;
     }
 
-    /** The {@linkplain ServiceRow#CONSUMERS_ENTRY entry} that says what handles messages outside any row; none if nothing does. */
-    private Map<String, String> consumers(ServiceRuns runs) {
+    /** The methods that handle messages outside any row, as far as they are known; absent if nothing does. */
+    private Optional<List<String>> consumers(ServiceRuns runs) {
         ClassFiles classes = new ClassFiles(
                 service.plan().program().classPath(),
                 runs.cold().process().fingerprint().javaRelease());
-        String names = OutermostMethods.among(runs.calledOncePerMessage(), classes).stream()
+        List<String> names = OutermostMethods.among(runs.calledOncePerMessage(), classes).stream()
                 .map(method -> method.className() + "#" + method.name())
                 .filter(name -> !name.contains(" "))
                 .distinct()
                 .limit(SUGGESTIONS)
-                .collect(Collectors.joining(" "));
-        return runs.rows().isEmpty() || !names.isEmpty() || runs.hasOwnLoop()
-                ? Map.of(ServiceRow.CONSUMERS_ENTRY, names)
-                : Map.of();
+                .toList();
+        return runs.rows().isEmpty() || !names.isEmpty() || runs.hasOwnLoop() ? Optional.of(names) : Optional.empty();
     }
 
     private Counted count(Sizes sizes, RowRules rules) throws LaunchException, InterruptedException {

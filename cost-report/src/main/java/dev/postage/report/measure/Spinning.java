@@ -5,7 +5,6 @@ import dev.postage.report.cost.Owners;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.Tally;
 import dev.postage.report.runs.ThreadFilter;
@@ -69,7 +68,7 @@ public final class Spinning {
 
     /** Whether a benchmark has other threads. Only its own has counts, but every thread that ran any code is listed. */
     static boolean isSuspect(Run run) {
-        return run.fingerprint().entries().containsKey(Operations.PER_DELIVERY)
+        return run.fingerprint().isBenchmark()
                 && run.beginnings().containsKey(1L)
                 && run.activity().totals().keySet().stream()
                                 .filter(name -> !ThreadFilter.isService(name))
@@ -97,7 +96,8 @@ public final class Spinning {
         ones.keySet().retainAll(others.keySet());
         List<Long> marks = List.copyOf(ones.keySet());
         Map<MethodKey, Long> distances = new TreeMap<>();
-        long allowed = INSTRUCTIONS_PER_RACE * ones.lastKey() * Operations.perDelivery(one.fingerprint());
+        long allowed =
+                INSTRUCTIONS_PER_RACE * ones.lastKey() * one.fingerprint().operationsPerDelivery();
         long distance = 0;
         long cost = 0;
         for (int i = 1; i < marks.size(); i++) {

@@ -4,7 +4,6 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +72,7 @@ final class StoredState {
         }
         // an earlier command may have stored all the IDs that the fixed seeds give, and then today's runs agree
         boolean mayStore = TRANSFERS.stream().anyMatch(metric -> isNotable(metric, ofMessages(first, metric)));
-        if (mayStore && first.fingerprint().entries().containsKey(Observations.RANDOM)) {
+        if (mayStore && !first.metadata().observations().randomClasses().isEmpty()) {
             List<Run> fresh = new ArrayList<>();
             for (MetricId metric : TRANSFERS) {
                 if (staysChanged(metric, fresh, withFreshSeeds)

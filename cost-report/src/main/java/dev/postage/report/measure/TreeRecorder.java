@@ -5,7 +5,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Observations;
-import dev.postage.report.runs.Operations;
+import dev.postage.report.runs.Observations.DateRead;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ record TreeRecorder(String scenario, TreeShape shape, Listener listener) {
         noteWhatTheTreeCannotShow(run);
         return new RecordedTree(
                 scenario,
-                messages * Operations.perDelivery(run.fingerprint()),
+                messages * run.fingerprint().operationsPerDelivery(),
                 run.fingerprint().unit().label(),
                 "JDK " + run.fingerprint().javaVersion(),
                 shown,
@@ -42,13 +42,13 @@ record TreeRecorder(String scenario, TreeShape shape, Listener listener) {
     }
 
     private void noteWhatTheTreeCannotShow(Run run) {
-        String date = run.fingerprint().entries().getOrDefault(Observations.DATE, Observations.UNREAD);
-        if (date.equals(Observations.FIXED)) {
+        Observations seen = run.metadata().observations();
+        if (seen.read(DateRead.Fixed.class)) {
             listener.note("The program read a fixed date, " + Observations.FIXED_DATE + ".");
-        } else if (date.startsWith(Observations.REAL)) {
+        } else if (seen.read(DateRead.Real.class)) {
             listener.note("The program read the real date.");
         }
-        if (run.fingerprint().entries().containsKey(Observations.RANDOM)) {
+        if (!seen.randomClasses().isEmpty()) {
             listener.note("It draws the same random numbers in every run. If it stores them as IDs, they collide.");
         }
         if (run.lacksHandedOverWork()) {

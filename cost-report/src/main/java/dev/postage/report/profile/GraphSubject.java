@@ -68,7 +68,7 @@ public record GraphSubject(
 
     /** The user's packages and classes, separated by spaces; empty if a start script hides the class path. */
     String packages() {
-        return StartScript.of(plan.program()).isPresent() ? "" : plan.ownPackages(new OwnPackages());
+        return StartScript.of(plan.program()).isPresent() ? "" : String.join(" ", plan.ownPackages(new OwnPackages()));
     }
 
     /**

@@ -27,7 +27,7 @@ import dev.postage.report.runs.CountsDecoder;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.MetricLabels;
-import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.StoredMetadata;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -198,8 +198,7 @@ public final class SuiteReader {
         if (ServiceRowReader.isSnapshot(counts)) {
             snapshots.add(file.getFileName().toString());
         }
-        Optional.ofNullable(counts.fingerprint().get(Observations.LIBRARY_WARNINGS))
-                .ifPresent(warnings::add);
+        StoredMetadata.read(counts.fingerprint()).warnings().libraries().ifPresent(warnings::add);
         watched.addAll(RepeatedCall.in(counts.fingerprint()));
         reads = reads.plus(SuiteReads.in(counts.fingerprint()));
         addMetrics(counts, decoder);

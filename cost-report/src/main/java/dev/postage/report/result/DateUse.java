@@ -3,6 +3,7 @@ package dev.postage.report.result;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.lines.RecordedLine;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.Observations.DateRead;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -18,11 +19,8 @@ final class DateUse {
     /** Whether the program read the date, but only in passing; false if its lines are unknown. */
     static boolean isIncidental(Cost cost) {
         List<RecordedLine> lines = cost.lines().recorded();
-        return !cost.runs()
-                        .fingerprint()
-                        .entries()
-                        .getOrDefault(Observations.DATE, Observations.UNREAD)
-                        .equals(Observations.UNREAD)
+        Observations seen = cost.runs().metadata().observations();
+        return (seen.read(DateRead.Fixed.class) || seen.read(DateRead.Real.class))
                 && !lines.isEmpty()
                 && lines.stream()
                         .flatMap(line -> line.actions().keySet().stream())

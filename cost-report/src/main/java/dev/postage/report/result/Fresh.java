@@ -2,11 +2,9 @@ package dev.postage.report.result;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.postage.report.baseline.Baseline;
-import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.verdict.Changes;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.MethodGrowth;
@@ -45,7 +43,8 @@ public record Fresh(
                 judged.grown(),
                 judged.baseline()
                         .flatMap(Baseline::entry)
-                        .map(entry -> otherPlaces(entry, judged))
+                        .map(entry -> entry.fingerprint()
+                                .otherPlaces(judged.cost().runs().fingerprint()))
                         .orElse(List.of()),
                 judged.baseline()
                         .filter(baseline ->
@@ -58,16 +57,5 @@ public record Fresh(
                 Optional.of(judged.cost().scenario())
                         .filter(scenario -> scenario.name().contains("#"))
                         .map(Scenario::test));
-    }
-
-    /** Only entries that both fingerprints have can differ: older baselines do not record the environment. */
-    private static List<String> otherPlaces(Recorded baseline, Judged judged) {
-        Fingerprint now = judged.cost().runs().fingerprint();
-        return baseline.fingerprint().differencesTo(now).stream()
-                .filter(difference -> difference.name().startsWith(Fingerprint.PLACE))
-                .filter(difference ->
-                        difference.before().isPresent() && difference.now().isPresent())
-                .map(difference -> difference.name().substring(Fingerprint.PLACE.length()))
-                .toList();
     }
 }

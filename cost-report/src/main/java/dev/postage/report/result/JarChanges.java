@@ -22,7 +22,7 @@ public record JarChanges(List<Jar> before, List<Jar> after) {
     /** The changes since the baseline that may be behind a breach, the likeliest first. */
     static List<JarChange> behindBreach(Judged judged) {
         Optional<Recorded> baseline = judged.comparable()
-                .filter(recorded -> recorded.fingerprint().entries().containsKey(Libraries.VERSIONS));
+                .filter(recorded -> Libraries.versions(recorded.fingerprint()).isPresent());
         if (baseline.isEmpty() || !(judged.verdict() instanceof Verdict.Breach)) {
             return List.of();
         }
@@ -38,7 +38,7 @@ public record JarChanges(List<Jar> before, List<Jar> after) {
 
     /** A fingerprint has neither groups nor files. */
     private static List<Jar> jars(Fingerprint fingerprint) {
-        return Libraries.in(fingerprint, Libraries.VERSIONS).stream()
+        return Libraries.versions(fingerprint).orElse(List.of()).stream()
                 .map(jar -> new Jar(new Library("", jar.getKey(), ""), jar.getValue(), Path.of("")))
                 .toList();
     }

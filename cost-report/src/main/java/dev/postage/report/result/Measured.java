@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param judgement the verdict and the limits
  * @param causes the methods and types that make up the cost
  * @param coverage of the largest run
- * @param fingerprint entries that not all scenarios share, by name
+ * @param fingerprint the stored entries that not all scenarios share; {@link Rows#metadata} gives their meaning
  * @param fresh details that explain the result; empty in JSON that an earlier release wrote
  * @param metricDetails the items of the metrics, how the metrics moved, and which are missing
  * @param sourceLines the cost by source line, if that was measured

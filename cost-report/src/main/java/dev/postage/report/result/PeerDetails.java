@@ -1,8 +1,6 @@
 package dev.postage.report.result;
 
 import dev.postage.report.cost.BlockedTime;
-import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.verdict.Judged;
 import java.util.List;
 import java.util.Optional;
@@ -24,14 +22,10 @@ public record PeerDetails(
         BlockedTime time = BlockedTime.of(judged.cost());
         PeerDetails details = new PeerDetails(
                 ItemCost.largest(List.of(BlockedTime.ON_PEERS, BlockedTime.ON_SQL), time.median(), time.messages()),
-                options(judged.cost().runs().fingerprint()),
-                judged.comparable().map(entry -> options(entry.fingerprint())).orElse(List.of()));
+                judged.cost().runs().metadata().observations().socketOptions(),
+                judged.comparable()
+                        .map(entry -> entry.metadata().observations().socketOptions())
+                        .orElse(List.of()));
         return details.blocked.isEmpty() && details.options.isEmpty() ? Optional.empty() : Optional.of(details);
-    }
-
-    private static List<String> options(Fingerprint fingerprint) {
-        return Optional.ofNullable(fingerprint.entries().get(Observations.SOCKET_OPTIONS))
-                .map(kinds -> List.of(kinds.split("; ", -1)))
-                .orElse(List.of());
     }
 }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Joins the rows of several drafts, and tells those of the same name apart. */
@@ -25,7 +24,7 @@ final class RowMerger {
 
     Rows rows() {
         Map<String, String> common = CommonFingerprint.of(drafts.values().stream()
-                .flatMap(draft -> draft.measured().stream().map(measured -> fingerprint(draft, measured)))
+                .flatMap(draft -> draft.measured().stream().map(draft.rows()::entries))
                 .toList());
         List<Entry> entries = new ArrayList<>();
         List<Surplus> overheads = new ArrayList<>();
@@ -70,16 +69,10 @@ final class RowMerger {
                 measured.judgement(),
                 measured.causes(),
                 measured.coverage(),
-                CommonFingerprint.without(fingerprint(draft, measured), common),
+                CommonFingerprint.without(draft.rows().entries(measured), common),
                 measured.fresh(),
                 measured.metricDetails(),
                 measured.sourceLines(),
                 measured.scaling());
-    }
-
-    private static Map<String, String> fingerprint(Draft draft, Measured measured) {
-        Map<String, String> all = new TreeMap<>(draft.rows().fingerprint());
-        all.putAll(measured.fingerprint());
-        return all;
     }
 }

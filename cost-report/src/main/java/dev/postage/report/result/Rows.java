@@ -2,18 +2,21 @@ package dev.postage.report.result;
 
 import dev.postage.report.result.Result.Entry;
 import dev.postage.report.result.Result.Surplus;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Redaction;
+import dev.postage.report.runs.RunMetadata;
+import dev.postage.report.runs.StoredMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
  * The scenarios and tests of a result, each with its cost and its own verdict.
  *
- * @param fingerprint the conditions that all scenarios share, by name
+ * @param fingerprint the {@linkplain StoredMetadata stored entries} that all scenarios share
  * @param scenarios in the order in which they are shown
  * @param surcharges the overhead of each layer, such as a framework over its client library
  * @param suites the tests and listeners that were counted in JVMs that the user started
@@ -42,9 +45,20 @@ public record Rows(
         return all.stream();
     }
 
-    /** An entry of a scenario's fingerprint. */
-    public Optional<String> condition(Measured scenario, String name) {
-        return Optional.ofNullable(scenario.fingerprint().getOrDefault(name, fingerprint.get(name)));
+    /** The conditions, observations and warnings of one of these scenarios. */
+    public RunMetadata metadata(Measured scenario) {
+        return StoredMetadata.read(entries(scenario));
+    }
+
+    Map<String, String> entries(Measured scenario) {
+        Map<String, String> all = new TreeMap<>(fingerprint);
+        all.putAll(scenario.fingerprint());
+        return all;
+    }
+
+    /** The conditions that all scenarios share. */
+    public Fingerprint commonFingerprint() {
+        return StoredMetadata.read(fingerprint).fingerprint();
     }
 
     Rows mapScenarios(UnaryOperator<Measured> change) {

@@ -16,6 +16,7 @@ import dev.postage.report.result.Judgement.Word;
 import dev.postage.report.runs.ByteCheck;
 import dev.postage.report.runs.Libraries;
 import dev.postage.report.runs.Run;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
@@ -24,7 +25,6 @@ import dev.postage.report.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Converts judged scenarios into the rows of a result. */
 final class ScenarioBuilder {
@@ -48,8 +48,7 @@ final class ScenarioBuilder {
     }
 
     private static Map<String, String> fingerprint(Judged judged) {
-        Map<String, String> entries =
-                new TreeMap<>(judged.cost().runs().fingerprint().entries());
+        Map<String, String> entries = StoredMetadata.write(judged.cost().runs().metadata());
         entries.keySet().removeAll(List.of(Libraries.VERSIONS, Libraries.PACKAGES));
         return entries;
     }

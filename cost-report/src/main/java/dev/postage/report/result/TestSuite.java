@@ -8,6 +8,7 @@ import dev.postage.report.cost.suite.ProcessCost;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.RunCosts;
 import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.Allowance;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,6 +86,11 @@ public record TestSuite(
 
     /** The JSON property that lists the tests. Only a suite has it. */
     public static final String TESTS = "points";
+
+    /** The meaning of its {@code conditions}. */
+    public Fingerprint fingerprint() {
+        return new Fingerprint(new TreeMap<>(conditions));
+    }
 
     /**
      * A test, endpoint, listener or job.

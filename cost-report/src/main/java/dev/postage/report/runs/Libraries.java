@@ -2,6 +2,7 @@ package dev.postage.report.runs;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The entries of a fingerprint that list the libraries on the class path, each as words of the form {@code A=B}. */
@@ -14,9 +15,18 @@ public final class Libraries {
 
     private Libraries() {}
 
-    /** The pairs in one of the two entries. */
-    public static List<Map.Entry<String, String>> in(Fingerprint fingerprint, String entry) {
-        return Stream.of(fingerprint.entries().getOrDefault(entry, "").split(" "))
+    /** The version of each library, by its name; empty in a baseline of an earlier release. */
+    public static Optional<List<Map.Entry<String, String>>> versions(Fingerprint fingerprint) {
+        return fingerprint.find(VERSIONS).map(Libraries::pairs);
+    }
+
+    /** The topmost packages, each with its library's name. */
+    public static List<Map.Entry<String, String>> packages(Fingerprint fingerprint) {
+        return pairs(fingerprint.find(PACKAGES).orElse(""));
+    }
+
+    private static List<Map.Entry<String, String>> pairs(String words) {
+        return Stream.of(words.split(" "))
                 .map(word -> word.split("=", 2))
                 .filter(pair -> pair.length == 2)
                 .map(pair -> Map.entry(pair[0], pair[1]))

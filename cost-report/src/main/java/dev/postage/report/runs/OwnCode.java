@@ -19,7 +19,7 @@ public record OwnCode(Set<String> prefixes) {
 
     /** The own code of the run or baseline with these conditions, as {@link Fingerprint#PACKAGES} lists it. */
     public static OwnCode of(Fingerprint conditions) {
-        return of(conditions.entries().getOrDefault(Fingerprint.PACKAGES, ""));
+        return of(conditions.find(Fingerprint.PACKAGES).orElse(""));
     }
 
     /** The same from the value of that entry. */

@@ -86,9 +86,8 @@ public record Peers(NavigableMap<Long, Counts> marks, long microsElsewhere) {
         return marks.isEmpty() ? Counts.ZERO : marks.lastEntry().getValue().minus(marks.getOrDefault(0L, Counts.ZERO));
     }
 
-    /** The fingerprint's entry {@link Observations#SOCKET_OPTIONS}; empty if the deliveries used no connection. */
-    Map<String, String> observations() {
-        Set<String> kinds = Items.of(total(), OPTIONS).keySet();
-        return kinds.isEmpty() ? Map.of() : Map.of(Observations.SOCKET_OPTIONS, String.join("; ", kinds));
+    /** The kinds of connection that the deliveries used. */
+    List<String> socketOptions() {
+        return List.copyOf(Items.of(total(), OPTIONS).keySet());
     }
 }

@@ -75,7 +75,7 @@ public record PlatformChange(Fingerprint before, Fingerprint now) {
 
     /** Whether the messages ran the same classes of the JDK on both, byte for byte. */
     public boolean hasSameJdkClasses() {
-        return before.entries().containsKey(Observations.JDK_CLASSES) && hasSame(Observations.JDK_CLASSES);
+        return before.entries().containsKey(Fingerprint.JDK_CLASSES) && hasSame(Fingerprint.JDK_CLASSES);
     }
 
     /**

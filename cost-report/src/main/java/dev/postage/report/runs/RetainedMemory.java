@@ -118,7 +118,7 @@ public final class RetainedMemory {
     /** Only judged by numbers of objects: an array that grows by doubling pauses without having a bound. */
     private boolean levelsOff(String type, Growth growth) {
         // a service's later rounds have more messages before them than their runs say
-        if (!growth.addsObjects() || ServiceRow.of(smaller.fingerprint()).isPresent()) {
+        if (!growth.addsObjects() || smaller.metadata().serviceRow().isPresent()) {
             return false;
         }
         if (beyond.isPresent()) {

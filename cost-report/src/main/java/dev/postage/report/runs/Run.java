@@ -54,7 +54,11 @@ public record Run(
 
     /** This run with more entries in its fingerprint, such as the digest of the class path. */
     public Run withFingerprint(Map<String, String> more) {
-        return new Run(n, whole, window, activity, scope.with(more, scope.coverage()), live);
+        return with(metadata().with(fingerprint().with(more)));
+    }
+
+    public Run with(RunMetadata other) {
+        return new Run(n, whole, window, activity, scope.with(other, scope.coverage()), live);
     }
 
     /** This run with the live memory of another JVM that handled as many deliveries, or with the reasons why that has none. */
@@ -94,14 +98,18 @@ public record Run(
         return window.flatMap(DeliveryWindow::middle);
     }
 
+    public RunMetadata metadata() {
+        return scope.metadata();
+    }
+
     /** The conditions that the numbers depend on. */
     public Fingerprint fingerprint() {
-        return scope.fingerprint();
+        return metadata().fingerprint();
     }
 
     /** Whether it handed work to other threads that is missing from its counts. */
     public boolean lacksHandedOverWork() {
-        return !handedOver().equals(Handovers.NONE) || fingerprint().entries().containsKey(Observations.PENDING_TASKS);
+        return !handedOver().equals(Handovers.NONE) || metadata().warnings().pendingTasks() > 0;
     }
 
     /** The work that all of its deliveries handed to other threads without being followed. */

@@ -3,6 +3,7 @@ package dev.postage.report.runs;
 import dev.postage.agent.counts.Handovers;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
@@ -107,8 +108,16 @@ final class RunReader {
                 UncountedMethods.of(counts, exit, filter),
                 peers,
                 iterations());
-        Fingerprint fingerprint = new Fingerprint(counts.fingerprint()).with(peers.observations());
-        RunScope scope = new RunScope(fingerprint, coverage(), decoder.labels(), uncountedMetrics(), work);
+        RunMetadata metadata = StoredMetadata.read(counts.fingerprint())
+                .observing(seen -> seen.withSocketOptions(peers.socketOptions()));
+        RunScope scope = new RunScope(
+                metadata,
+                coverage(),
+                decoder.labels(),
+                uncountedMetrics(),
+                work,
+                UncountedReach.Passes.in(counts),
+                RepeatedCall.in(counts.fingerprint()));
         return new Run(n, whole, window, activity, scope, counts.live());
     }
 

@@ -4,11 +4,11 @@ import dev.postage.agent.counts.Handovers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -164,11 +164,10 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
         return Stream.concat(runs.stream(), Stream.of(last)).toList();
     }
 
-    /** This set with one of the {@link Observations} in its fingerprint. */
-    public RunSet observing(String name, String value) {
-        List<Run> noted = runs.stream()
-                .map(run -> run.withFingerprint(Map.of(name, value)))
-                .toList();
+    /** This set with a change to the metadata of its runs. */
+    public RunSet withMetadata(UnaryOperator<RunMetadata> change) {
+        List<Run> noted =
+                runs.stream().map(run -> run.with(change.apply(run.metadata()))).toList();
         return new RunSet(noted, further, controls, disturbed, oneJvm);
     }
 
@@ -277,6 +276,11 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
         return upper().scope().extraMetrics().stream()
                 .filter(label -> !uncounted.contains(label))
                 .toList();
+    }
+
+    /** That of the largest run. */
+    public RunMetadata metadata() {
+        return upper().metadata();
     }
 
     /** The fingerprint that all runs share. */

@@ -55,7 +55,7 @@ final class RunSetValidator {
 
     static void checkConditions(Run earlier, Run later) throws RunException {
         List<Fingerprint.Difference> differences = earlier.fingerprint().differencesTo(later.fingerprint()).stream()
-                .filter(difference -> !Observations.isOne(difference.name()))
+                .filter(difference -> !difference.name().equals(Fingerprint.JDK_CLASSES))
                 .toList();
         if (!differences.isEmpty()) {
             throw unmatched("the runs of " + earlier.n() + " and " + later.n()

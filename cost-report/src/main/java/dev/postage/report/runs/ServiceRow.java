@@ -1,8 +1,6 @@
 package dev.postage.report.runs;
 
 import dev.postage.agent.counts.ServiceCounts;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * Identifies one result of a service that was measured under load.
@@ -17,28 +15,6 @@ public record ServiceRow(String service, String name) {
 
     /** The row of the work that belongs to no other, such as the startup, timers and scheduled jobs. */
     public static final String BACKGROUND = "(background)";
-
-    /** Name of the fingerprint's entry for the service. */
-    public static final String SERVICE_ENTRY = "service";
-
-    /**
-     * Name of the entry that marks a row as holding the work of messages that have no row of their own: the background, or the total of a
-     * service without other rows. It lists the methods to suggest as delivery points, separated by spaces.
-     */
-    public static final String CONSUMERS_ENTRY = Fingerprint.PROGRAM + "consumers";
-
-    private static final String ROW_ENTRY = "service.row";
-
-    /** Empty unless the fingerprint is that of such a result. */
-    public static Optional<ServiceRow> of(Fingerprint fingerprint) {
-        Map<String, String> entries = fingerprint.entries();
-        return Optional.ofNullable(entries.get(SERVICE_ENTRY))
-                .map(service -> new ServiceRow(service, entries.getOrDefault(ROW_ENTRY, TOTAL)));
-    }
-
-    Map<String, String> entries() {
-        return Map.of(SERVICE_ENTRY, service, ROW_ENTRY, name);
-    }
 
     /** What reports, baselines and limits call the result. */
     public String scenario() {

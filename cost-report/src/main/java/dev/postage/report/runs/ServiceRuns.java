@@ -9,7 +9,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Presents the snapshots of one JVM as the runs of a scenario for each {@link ServiceRow}.
@@ -75,18 +74,18 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
 
     /** A measurement for each round that reached the row, as if that round had come straight after the warm-up. */
     public List<RunSet> measurements(ServiceRow row) {
-        return measurements(row, Map.of());
+        return measurements(row, Optional.empty());
     }
 
-    /** The same with further entries in the fingerprint. */
-    public List<RunSet> measurements(ServiceRow row, Map<String, String> entries) {
+    /** The same with {@link Observations#consumers}. */
+    public List<RunSet> measurements(ServiceRow row, Optional<List<String>> consumers) {
         return rounds.stream()
                 .filter(round -> !row.isEndpoint() || round.rows().contains(row.name()))
-                .map(round -> measurement(row, round, entries))
+                .map(round -> measurement(row, round, consumers))
                 .toList();
     }
 
-    private RunSet measurement(ServiceRow row, LoadRound round, Map<String, String> entries) {
+    private RunSet measurement(ServiceRow row, LoadRound round, Optional<List<String>> consumers) {
         ServiceSnapshot warm = rounds.getFirst().before();
         Tally warmUp = tally(row, warm);
         Tally counted = tally(row, round.after()).minus(tally(row, round.before()));
@@ -99,11 +98,12 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
         long n = warm.process().n();
         Run start = round.before().process();
         Run end = round.after().process();
-        Stream<Run> runs = Stream.of(
+        List<Run> runs = List.of(
                 run(row, cold.process().n(), coldTally(row, round), Counts.ZERO, Counts.ZERO, cold.process()),
                 run(row, n, warmUp, Counts.ZERO, Counts.ZERO, start),
                 run(row, n + round.n(), warmUp.plus(steady), waited, timers, end));
-        return new RunSet(runs.map(run -> run.withFingerprint(entries)).toList(), Optional.empty(), List.of());
+        return new RunSet(runs, Optional.empty(), List.of())
+                .withMetadata(metadata -> metadata.observing(seen -> seen.withConsumers(consumers)));
     }
 
     /**
@@ -139,7 +139,7 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
                 UncountedMethods.NONE,
                 Peers.ofTotal(n, waited),
                 Optional.empty());
-        RunScope scope = process.scope().with(row.entries(), UncountedRuns.coverage(row, rounds));
+        RunScope scope = process.scope().with(process.metadata().with(row), UncountedRuns.coverage(row, rounds));
         Optional<LiveMemory> live = row.isTotal() ? process.live() : Optional.empty();
         return new Run(n, tally, Optional.empty(), activity, scope, live);
     }

@@ -1,7 +1,10 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.UncountedCode;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,7 +34,7 @@ public final class UncountedReach {
     /** The code that may be missing from the steady cost. */
     public static List<Coverage.Uncounted> inSteadyCost(RunSet runs) {
         // a service's row lists only the code that affects it: see UncountedRuns
-        boolean service = ServiceRow.of(runs.fingerprint()).isPresent();
+        boolean service = runs.metadata().serviceRow().isPresent();
         return inWholeRuns(runs).stream()
                 .filter(code -> service || runs.made().stream().anyMatch(run -> recurs(code, run, runs)))
                 .toList();
@@ -57,22 +60,31 @@ public final class UncountedReach {
     }
 
     /** An item of {@link UncountedCode#PASSES}. */
-    private record Passes(long total, long lastAfter, long atExit) {
+    public record Passes(long total, long lastAfter, long atExit) {
         static final Passes NONE = new Passes(0, 0, 0);
+        private static final Pattern ITEM =
+                Pattern.compile("(\\d{1,18}) ".repeat(3) + "(.+?)(?:, (?=\\d+ \\d+ \\d+ )|$)");
+
+        static Map<String, Passes> in(RawCounts counts) {
+            Map<String, Passes> byCode = new HashMap<>();
+            Matcher item = ITEM.matcher(counts.fingerprint().getOrDefault(UncountedCode.PASSES, ""));
+            while (item.find()) {
+                byCode.put(
+                        item.group(4),
+                        new Passes(
+                                Long.parseLong(item.group(1)),
+                                Long.parseLong(item.group(2)),
+                                Long.parseLong(item.group(3))));
+            }
+            return Map.copyOf(byCode);
+        }
 
         /** Empty if the agent could not watch the code. */
         static Optional<Passes> of(Coverage.Uncounted code, Run run) {
             if (!run.scope().coverage().failed().contains(code)) {
                 return Optional.of(NONE);
             }
-            Matcher item = Pattern.compile(
-                            "(?:^|, )" + "(\\d{1,18}) ".repeat(3) + Pattern.quote(code.className()) + "(?:, |$)")
-                    .matcher(run.fingerprint().entries().getOrDefault(UncountedCode.PASSES, ""));
-            if (!item.find()) {
-                return Optional.empty();
-            }
-            return Optional.of(new Passes(
-                    Long.parseLong(item.group(1)), Long.parseLong(item.group(2)), Long.parseLong(item.group(3))));
+            return Optional.ofNullable(run.scope().passes().get(code.className()));
         }
     }
 }

@@ -51,10 +51,12 @@ public record BaselineUpdate(String scenario, Optional<Earlier> before, Figures 
         return new Earlier(
                 recorded.figures(),
                 Stream.concat(
-                                recorded.fingerprint().differencesTo(cost.runs().fingerprint()).stream(),
+                                recorded
+                                        .metadata()
+                                        .changedConditions(cost.runs().metadata())
+                                        .stream(),
                                 ComparabilityCheck.otherSizes(recorded, cost).stream())
                         .distinct()
-                        .filter(difference -> !difference.name().startsWith(Fingerprint.PROGRAM))
                         .toList(),
                 sameMessages ? Optional.of(Changes.between(recorded, cost)) : Optional.empty(),
                 sameMessages ? jdk(cost.methods()).minus(jdk(recorded.methods())) : Counts.ZERO,

@@ -12,8 +12,6 @@ import dev.postage.report.cost.Owners;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.Observations;
-import dev.postage.report.runs.Operations;
 import java.util.List;
 import java.util.Map;
 
@@ -54,7 +52,7 @@ final class ChanceGrowth {
 
     /** Whether a benchmark parks, and its code outside the JDK does no more than before. Timing decides how often an answer is late. */
     private static boolean onlyBlocksMore(Recorded before, Cost cost) {
-        return before.fingerprint().entries().containsKey(Operations.PER_DELIVERY)
+        return before.fingerprint().isBenchmark()
                 && Items.of(cost.runs().steady().total(), MetricType.NATIVE_CALLS.key())
                         .containsKey("jdk.internal.misc.Unsafe#park")
                 && outsideJdk(cost.methods()) <= outsideJdk(before.methods());
@@ -69,7 +67,7 @@ final class ChanceGrowth {
 
     /** Like {@link #waived}, if tasks are followed to other threads, or the baseline has recorded work there. */
     static Judged waivedIfRacing(Judged judged) {
-        boolean followsTasks = judged.cost().runs().fingerprint().entries().containsKey(Observations.FOLLOWED_TASKS);
+        boolean followsTasks = judged.cost().runs().metadata().observations().followedTasks();
         boolean races = judged.comparable()
                 .filter(before -> followsTasks
                         || BackgroundCost.METRIC.of(before.figures().steady()) > 0)

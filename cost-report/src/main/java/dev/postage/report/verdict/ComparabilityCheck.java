@@ -12,7 +12,7 @@ import dev.postage.report.cost.size.Scaling;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.Fingerprint.CountedThreads;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.UncountedReach;
 import dev.postage.report.runs.Unit;
@@ -41,10 +41,12 @@ final class ComparabilityCheck {
             obstacles.add(new Obstacle.OtherUnit(unit));
         }
         laterWork(cost).ifPresent(obstacles::add);
-        String stored = cost.runs().fingerprint().entries().get(Observations.STORED);
-        if (stored != null) {
-            obstacles.add(new Obstacle.StoredState(stored));
-        }
+        cost.runs()
+                .metadata()
+                .observations()
+                .storedMetric()
+                .map(Obstacle.StoredState::new)
+                .ifPresent(obstacles::add);
         recorded.ifPresent(before -> addDifferences(before, cost, obstacles));
         limits.stream()
                 .flatMap(limit ->
@@ -60,8 +62,7 @@ final class ComparabilityCheck {
     private static Optional<Obstacle> laterWork(Cost cost) {
         Counts later = cost.later();
         boolean applies = cost.scenario().expectation() == Expectation.OPEN
-                || Fingerprint.DELIVERING.equals(
-                        cost.runs().fingerprint().entries().get(Fingerprint.THREADS));
+                || cost.runs().fingerprint().threads() == CountedThreads.DELIVERING;
         if (applies && later.instructions() > cost.figures().steady().instructions() / SHUTDOWN_WORK_DIVISOR) {
             return Optional.of(new Obstacle.LaterWork(later, cost.figures().messages()));
         }

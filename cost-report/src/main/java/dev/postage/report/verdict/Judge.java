@@ -5,7 +5,6 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Omission;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
-import dev.postage.report.runs.ServiceRow;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,12 +33,9 @@ public final class Judge {
         return new Judge(Optional.empty(), List.of());
     }
 
-    /**
-     * The condition that the baseline was recorded under, by fingerprint key; empty if there is no baseline or it lacks
-     * the key.
-     */
-    public Optional<String> condition(String key) {
-        return baseline.flatMap(file -> file.condition(key));
+    /** Whether there is a baseline, and it was measured without a compiler. */
+    public boolean baselineWasInterpreted() {
+        return baseline.filter(BaselineFile::wasInterpreted).isPresent();
     }
 
     /** Whether the baseline has the spread of a scenario that is declared to vary; judging it takes several measurements. */
@@ -76,7 +72,7 @@ public final class Judge {
                 .flatMap(file -> file.scenarios().values().stream())
                 // such a row may only have another name now
                 .filter(entry -> !entry.scope().omissions().contains(Omission.HANDLERS))
-                .flatMap(entry -> ServiceRow.of(entry.fingerprint()).stream())
+                .flatMap(entry -> entry.metadata().serviceRow().stream())
                 .filter(row -> measured.contains(row.service()) && !row.isFailed() && !names.contains(row.scenario()))
                 .map(
                         row -> new Failed(

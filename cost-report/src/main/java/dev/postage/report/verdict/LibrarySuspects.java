@@ -33,7 +33,7 @@ public final class LibrarySuspects {
 
     public LibrarySuspects(Judged judged, Recorded baseline) {
         Cost cost = judged.cost();
-        for (Map.Entry<String, String> each : Libraries.in(cost.runs().fingerprint(), Libraries.PACKAGES)) {
+        for (Map.Entry<String, String> each : Libraries.packages(cost.runs().fingerprint())) {
             byPackage.computeIfAbsent(each.getKey(), _ -> new ArrayList<>()).add(each.getValue());
         }
         cost.methods().forEach((method, counts) -> add(instructions, method, counts.instructions()));

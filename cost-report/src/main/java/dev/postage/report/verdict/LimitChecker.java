@@ -74,7 +74,7 @@ final class LimitChecker {
     /** How much of a whole run's growth may be due to another release of Postage. The steady cost is not affected. */
     private static long releaseDrift(Measure measure, Recorded baseline, Cost cost) {
         boolean drifts = measure.phase() != Phase.STEADY
-                && baseline.fingerprint().isFromOtherRelease(cost.runs().fingerprint());
+                && baseline.isFromOtherRelease(cost.runs().fingerprint());
         return drifts ? measure.id().of(baseline.figures().cold()) * JITTER_PERCENT / 100 : 0;
     }
 

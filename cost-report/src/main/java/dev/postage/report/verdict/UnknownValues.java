@@ -5,7 +5,6 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.PlatformChange;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,7 +24,7 @@ final class UnknownValues {
 
     /** @param checks made as if all of the baseline's values were known */
     static List<Measure> of(Recorded before, Cost cost, List<LimitCheck> checks) {
-        if (!before.fingerprint().isFromOtherRelease(cost.runs().fingerprint())) {
+        if (!before.isFromOtherRelease(cost.runs().fingerprint())) {
             return List.of();
         }
         return new UnknownValues(before, Recorded.of(cost)).among(checks);
@@ -78,7 +77,7 @@ final class UnknownValues {
 
     /** The class path of a test has Postage's own jar, so its digest also changes with each release. */
     private boolean isEdited() {
-        if (before.fingerprint().entries().containsKey(Observations.TEST_INPUTS)) {
+        if (before.fingerprint().testInputs().isPresent()) {
             return before.movedTo(now, Measure.steady(Metric.INSTRUCTIONS)) != 0;
         }
         return !change.hasSameProgram();

@@ -16,6 +16,7 @@ import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.sample.Estimated;
@@ -80,7 +81,7 @@ final class OldVersionsTest {
         assertThat(raw.method(handle)).contains(new Counts(13_630_000, 52_000, 2_528_000));
         assertThat(raw.method(new MethodKey("com.rabbitmq.client.impl.New", "a", "()V")))
                 .isEmpty();
-        assertThat(raw.fingerprint().entries())
+        assertThat(StoredMetadata.write(raw.metadata()))
                 .containsEntry("java.runtime.version", "17.0.15+6")
                 .containsEntry("program.at.home", "5e9466472c49");
     }
@@ -108,7 +109,7 @@ final class OldVersionsTest {
                 fresh.spread(),
                 Optional.empty(),
                 new RecordedBreakdown(fresh.methods(), fresh.types(), TimeEstimate.pricesId(), List.of()),
-                new RecordedScope(fresh.fingerprint(), fresh.scope().coverage(), Set.of()),
+                new RecordedScope(fresh.metadata(), fresh.scope().coverage(), Set.of()),
                 DefaultLimit.parseAll(List.of("instructions<=+1%", "objects<=+0%", "bytes<=+0%")));
 
         Path file = baselines.write(new BaselineFile(name, true, new TreeMap<>(Map.of("new", stricter))).keeping(old));
@@ -170,7 +171,7 @@ final class OldVersionsTest {
         SampleProgram program = new SampleProgram()
                 .method("a.B", "c", "()V", Samples.counts(0, 0, 0), cost)
                 .hidden(entry.scope().coverage().hidden());
-        entry.fingerprint().entries().forEach(program::fingerprint);
+        StoredMetadata.write(entry.metadata()).forEach(program::fingerprint);
         boolean delivering = entry.fingerprint().entries().containsValue(Fingerprint.DELIVERING);
         ThreadFilter threads = delivering ? ThreadFilter.delivering() : ThreadFilter.standard();
         RunSet runs = Samples.runs(program, threads, 1, messages, 2 * messages);

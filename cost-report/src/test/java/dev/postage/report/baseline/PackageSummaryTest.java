@@ -10,6 +10,7 @@ import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ final class PackageSummaryTest {
                 Optional.empty(),
                 new RecordedBreakdown(methods, types, TimeEstimate.pricesId(), List.of()),
                 new RecordedScope(
-                        new Fingerprint(new TreeMap<>(Map.of(Fingerprint.PACKAGES, "com.acme"))),
+                        StoredMetadata.read(Map.of(Fingerprint.PACKAGES, "com.acme")),
                         Recorded.CoverageSize.NONE,
                         Set.of()),
                 DefaultLimit.current(MetricId.standard()));
@@ -59,7 +60,7 @@ final class PackageSummaryTest {
                         types,
                         frameworks.breakdown().prices(),
                         List.of(new RecordedLine("Order.id", "09bc", accessor.instructions(), new TreeMap<>()))),
-                new RecordedScope(frameworks.fingerprint(), frameworks.scope().coverage(), Set.of()),
+                new RecordedScope(frameworks.metadata(), frameworks.scope().coverage(), Set.of()),
                 List.of());
     }
 

@@ -73,10 +73,7 @@ final class MergeCommandTest {
             String name = one.equals(loops) ? "raw (17)" : "raw (21)";
             Measured merged = all.measured(name).orElseThrow();
             assertThat(merged.steady()).isEqualTo(raw.steady());
-            for (String condition : one.rows().fingerprint().keySet()) {
-                assertThat(all.rows().condition(merged, condition))
-                        .isEqualTo(one.rows().condition(raw, condition));
-            }
+            assertThat(all.rows().metadata(merged)).isEqualTo(one.rows().metadata(raw));
         }
         assertThat(all.rows().surcharges()).hasSameSizeAs(loops.rows().surcharges());
         assertThat(folder.resolve("all.html")).content().contains("raw (21)");

@@ -13,7 +13,7 @@ import dev.postage.report.runs.Items;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
-import dev.postage.report.runs.ServiceRow;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.sample.LiveRuns;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ final class RetainedCostsTest {
         List<RunSet> rounds = new ArrayList<>();
         for (LiveMemory.Type growth : growthByRound) {
             rounds.add(RunSet.of(runs(heap(), heap(growth)).runs().stream()
-                    .map(run -> run.withFingerprint(Map.of(ServiceRow.SERVICE_ENTRY, "shop")))
+                    .map(run -> run.with(StoredMetadata.read(Map.of(StoredMetadata.SERVICE, "shop"))))
                     .toList()));
         }
         return Cost.of(Scenario.of("shop", Expectation.OPEN), rounds, Owners.standard())

@@ -3,6 +3,7 @@ package dev.postage.report.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.measure.runner.RunObservations;
+import dev.postage.report.runs.Observations.DateRead;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,12 +22,13 @@ final class ClockHintTest {
             })
     void suggestsTheRealClockIfADateWasRejected(String line) {
         List<String> lines = List.of("starting", line);
-        assertThat(new RunObservations(Optional.of("fixed"), List.of(), false).hints(lines, false))
+        assertThat(new RunObservations(Optional.of(new DateRead.Fixed()), List.of(), false).hints(lines, false))
                 .contains("--clock real");
-        assertThat(new RunObservations(Optional.of("fixed"), List.of(), false).hints(lines, true))
+        assertThat(new RunObservations(Optional.of(new DateRead.Fixed()), List.of(), false).hints(lines, true))
                 .endsWith("realClock = true in @MessageCost")
                 .doesNotContain("--");
-        assertThat(new RunObservations(Optional.of("real"), List.of(), false).hints(lines, false))
+        assertThat(new RunObservations(Optional.of(new DateRead.Real(Optional.empty())), List.of(), false)
+                        .hints(lines, false))
                 .isEmpty();
     }
 

@@ -3,8 +3,8 @@ package dev.postage.report.measure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.Mark;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.ThreadFilter;
@@ -73,7 +73,7 @@ final class SpinningTest {
     private static Run run(String className, long instructions, UnaryOperator<SampleProgram> rest) throws RunException {
         SampleProgram program = rest.apply(new SampleProgram()
                 .method(className, "asks", "()V", new long[3], new long[] {instructions, 0, 0})
-                .fingerprint(Operations.PER_DELIVERY, "1"));
+                .fingerprint(Fingerprint.OPERATIONS, "1"));
         return Run.withDeliveryPoint(
                 20,
                 program.raw(

@@ -4,9 +4,9 @@ import static dev.postage.report.sample.Samples.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.SampleProgram;
 import java.util.ArrayDeque;
@@ -72,7 +72,7 @@ final class StoredStateTest {
                 ? consumer(1_000 * amount, 1, 16)
                 : consumer(100, 1, 16).metric(metric, amount);
         if (random) {
-            program.fingerprint(Observations.RANDOM, "shop.Ids");
+            program.fingerprint(StoredMetadata.RANDOM, "shop.Ids");
         }
         try {
             return Run.withDeliveryPoint(size, program.counts(size), ThreadFilter.standard());

@@ -3,8 +3,8 @@ package dev.postage.report.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.Cost;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.RunException;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.sample.SampleLines;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
@@ -47,8 +47,7 @@ class DateUseTest {
 
     @Test
     void aDateThatWasNeverReadIsNotIncidental() throws RunException {
-        Cost unread = SampleLines.tariff()
-                .cost("fees", program -> program.fingerprint(Observations.DATE, Observations.UNREAD));
+        Cost unread = SampleLines.tariff().cost("fees", program -> program.fingerprint(StoredMetadata.DATE, "unread"));
 
         assertThat(DateUse.isIncidental(unread)).isFalse();
         assertThat(DateUse.isIncidental(SampleLines.tariff().cost())).isFalse();
@@ -61,6 +60,6 @@ class DateUseTest {
     }
 
     private static SampleProgram readingDate(SampleProgram program) {
-        return program.fingerprint(Observations.DATE, "2025-01-01");
+        return program.fingerprint(StoredMetadata.DATE, "fixed");
     }
 }

@@ -6,8 +6,8 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.RunException;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
@@ -42,7 +42,7 @@ class BaselineUpdateTest {
     void listsChangedConditionsExceptThoseThatDescribeTheProgram() throws RunException {
         SampleProgram upgraded = program(1_000)
                 .fingerprint("java.runtime.version", "21.0.7+6")
-                .fingerprint(Observations.DATE, "2025-01-01");
+                .fingerprint(StoredMetadata.DATE, "2025-01-01");
 
         assertThat(earlier(Samples.cost("raw", upgraded)).conditions())
                 .containsExactly(new Fingerprint.Difference(

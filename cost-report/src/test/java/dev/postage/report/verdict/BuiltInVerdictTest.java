@@ -321,7 +321,7 @@ final class BuiltInVerdictTest {
                 spread,
                 Optional.empty(),
                 new RecordedBreakdown(exact.methods(), exact.types(), TimeEstimate.pricesId(), List.of()),
-                new RecordedScope(exact.fingerprint(), exact.scope().coverage(), Set.of()),
+                new RecordedScope(exact.metadata(), exact.scope().coverage(), Set.of()),
                 DefaultLimit.current(MetricId.standard()));
     }
 

@@ -12,7 +12,7 @@ import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.result.Result;
-import dev.postage.report.runs.Operations;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.sample.SampleProgram;
 import java.util.List;
@@ -38,7 +38,7 @@ final class ErraticBenchmarkTest {
                                         counts(each, 0, 0))
                                 .metric(MetricType.NATIVE_CALLS.key(), 1)
                                 .item(nativeCall, 1)
-                                .fingerprint(Operations.PER_DELIVERY, "1"))
+                                .fingerprint(Fingerprint.OPERATIONS, "1"))
                         .toArray(SampleProgram[]::new));
     }
 

@@ -6,7 +6,7 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.runs.LineCost;
 import dev.postage.report.runs.RunException;
-import dev.postage.report.runs.ServiceRow;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.sample.SampleLines;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,6 @@ final class LeakCulpritSearchTest {
     }
 
     private static Cost cost(SampleLines lines, boolean ofService) throws RunException {
-        return lines.cost(
-                "fees", program -> ofService ? program.fingerprint(ServiceRow.SERVICE_ENTRY, "fees") : program);
+        return lines.cost("fees", program -> ofService ? program.fingerprint(StoredMetadata.SERVICE, "fees") : program);
     }
 }

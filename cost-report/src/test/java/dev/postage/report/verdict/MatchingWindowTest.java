@@ -12,8 +12,9 @@ import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.cost.Stability;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.RunException;
+import dev.postage.report.runs.RunMetadata;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.sample.Samples;
@@ -36,8 +37,8 @@ class MatchingWindowTest {
     @Test
     void keepsTheWindowIfTheScenarioWasDeclaredToVary() throws RunException {
         Cost measured = both(secondHalf(1_000), middleHalf(2_000));
-        Fingerprint varying = Samples.runs(Samples.consumer(1, 1, 16).fingerprint(Fingerprint.EXPECT, "varies"))
-                .fingerprint();
+        RunMetadata varying = Samples.runs(Samples.consumer(1, 1, 16).fingerprint(StoredMetadata.EXPECT, "varies"))
+                .metadata();
 
         assertThat(MatchingWindow.of(measured, differing(2_000).with(varying))).isSameAs(measured);
     }
@@ -83,7 +84,7 @@ class MatchingWindowTest {
                 Spread.of(List.of(steady, steady.plus(new Counts(1, 0, 0)))),
                 Optional.empty(),
                 new RecordedBreakdown(plain.methods(), plain.types(), TimeEstimate.pricesId(), List.of()),
-                new RecordedScope(plain.fingerprint(), plain.scope().coverage(), Set.of()),
+                new RecordedScope(plain.metadata(), plain.scope().coverage(), Set.of()),
                 plain.defaultLimits());
     }
 

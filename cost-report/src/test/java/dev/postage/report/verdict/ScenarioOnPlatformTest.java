@@ -15,7 +15,6 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.LineCost;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
@@ -86,8 +85,8 @@ final class ScenarioOnPlatformTest {
     @ParameterizedTest
     @CsvSource({"other, 0", "same, 4"})
     void excusesNothingIfTheJdksClassesAreTheSame(String classes, int exitCode) throws Exception {
-        SampleProgram before = on("Linux", "17.0.15+6").fingerprint(Observations.JDK_CLASSES, "same");
-        SampleProgram now = moved("Linux").fingerprint(Observations.JDK_CLASSES, classes);
+        SampleProgram before = on("Linux", "17.0.15+6").fingerprint(Fingerprint.JDK_CLASSES, "same");
+        SampleProgram now = moved("Linux").fingerprint(Fingerprint.JDK_CLASSES, classes);
 
         Judged judged = Judging.judge(List.of(), cost(before, PATHS, "a 1 1000"))
                 .judge(cost(now, PATHS, "a 1 1200"), List.of());

@@ -15,8 +15,8 @@ import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.document.text.IncomparabilityFormatter;
 import dev.postage.report.result.Result;
 import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.PlatformChange;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
@@ -68,7 +68,7 @@ final class UnknownValuesTest {
 
     @Test
     void tasksAreOnlyComparedWithABaselineThatHasThem() throws Exception {
-        SampleProgram handsOver = program("other", 8_000).fingerprint(Observations.FOLLOWED_TASKS, "true");
+        SampleProgram handsOver = program("other", 8_000).fingerprint(StoredMetadata.FOLLOWED_TASKS, "true");
         Map<String, String> followed = Map.of(
                 Fingerprint.AGENT_VERSION, EARLIER, Fingerprint.INSIDE, METHOD + " and the tasks they hand over");
 
@@ -121,7 +121,7 @@ final class UnknownValuesTest {
 
     @Test
     void theCountsOfATestSayWhetherItHasChanged() throws Exception {
-        Map<String, String> test = Map.of(Fingerprint.AGENT_VERSION, EARLIER, Observations.TEST_INPUTS, "unknown");
+        Map<String, String> test = Map.of(Fingerprint.AGENT_VERSION, EARLIER, Fingerprint.TEST_INPUTS, "unknown");
 
         assertThat(judged(test, program("other", 4_000).helper(WORKER, 50_000)).verdict())
                 .isEqualTo(new Verdict.Pass());

@@ -6,8 +6,9 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.RunMetadata;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Judge;
@@ -106,7 +107,7 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
     /** The outcome of a test that has the inputs of its entry, counted {@linkplain SharedCounts#matchBaseline the same} in a shared JVM, and passes; otherwise empty. */
     Optional<TestOutcome> unchanged(Cost shared, Optional<TestEntry> entry, TestInputs inputs) {
         if (entry.isEmpty()
-                || !entry.get().hasWarningsOf(shared.runs().fingerprint())
+                || !entry.get().hasWarningsOf(shared.runs().metadata())
                 || !entry.get().has(inputs)) {
             return Optional.empty();
         }
@@ -136,8 +137,9 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
      */
     void saveSharedTotals(Cost alone, Cost shared, Meter meter) throws IOException {
         Recorded saved = Recorded.of(alone);
-        Fingerprint conditions = saved.fingerprint().with(Map.of(Observations.TEST_SHARED, TestEntry.totals(shared)));
-        var unused = write(saved.with(conditions), Optional.empty(), meter);
+        Optional<Counts> totals = Optional.of(shared.figures().steady().retaining(List.of()));
+        RunMetadata.Markers markers = new RunMetadata.Markers(/* converted= */ false, saved.declaredToVary(), totals);
+        var unused = write(saved.with(saved.metadata().with(markers)), Optional.empty(), meter);
     }
 
     /** The baseline decides about a test, unless its entry is about to be saved, or it has none and needs none. */
@@ -216,7 +218,7 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
 
     private Path write(Recorded cost, Optional<TestEntry> replaced, Meter meter) throws IOException {
         String inputs = meter.inputs().flatMap(TestInputs::publicDigest).orElse("unknown");
-        Fingerprint conditions = cost.fingerprint().with(Map.of(Observations.TEST_INPUTS, inputs));
+        Fingerprint conditions = cost.fingerprint().with(Map.of(Fingerprint.TEST_INPUTS, inputs));
         Path file = baselines.save(test.baseline(), test.name(), cost.with(conditions));
         if (replaced.filter(this::isRenamed).isPresent()) {
             baselines.remove(replaced.get());

@@ -1,16 +1,15 @@
 package dev.postage.report.check.junit;
 
 import dev.postage.report.baseline.Recorded;
-import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.RunMetadata;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -38,8 +37,6 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
     /** The Kotlin compiler appends the module's name to internal functions, and each build tool chooses another. */
     private static final Pattern MODULE_SUFFIX = Pattern.compile("(#[^$#]*)\\$\\w+");
 
-    private static final Pattern TOTALS = Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\d{1,18})");
-
     /** The settings that the cost was measured with, as JVM options; a comparison has to use the same. */
     List<String> settings() {
         return testOptions(recorded.fingerprint()).stream()
@@ -54,40 +51,29 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
      * @param body the test method, as {@code package.Class#method}
      */
     Recorded under(Fingerprint now, String body) {
-        TreeMap<String, String> conditions =
-                new TreeMap<>(recorded.fingerprint().entries());
+
         List<String> flags = Stream.concat(ownFlags(recorded.fingerprint()).stream(), testOptions(now).stream())
                 .toList();
-        conditions.replace(Fingerprint.FLAGS, String.join(" ", flags));
+
         // the only agent that is not inherited is the one for mocks, which comes and goes with a test dependency
-        conditions.keySet().removeIf(key -> key.startsWith(Fingerprint.OTHER_AGENTS));
-        now.entries().forEach((key, value) -> {
-            if (key.startsWith(Fingerprint.OTHER_AGENTS)) {
-                conditions.put(key, value);
-            }
-        });
-        if (countsTheSame(now, body)) {
-            conditions.replace(Fingerprint.INSIDE, inside(now));
+        Fingerprint conditions = recorded.fingerprint().withAgentsOf(now);
+        if (!conditions.flags().isEmpty()) {
+            conditions = conditions.with(Map.of(Fingerprint.FLAGS, String.join(" ", flags)));
         }
-        return (countsBody(now, body) ? withBody(body) : recorded).with(new Fingerprint(conditions));
+        if (conditions.inside().isPresent() && countsTheSame(now, body)) {
+            conditions = conditions.with(Map.of(Fingerprint.INSIDE, inside(now)));
+        }
+        return (countsBody(now, body) ? withBody(body) : recorded).with(conditions);
     }
 
     /** This entry with the steady totals that the test had in a shared JVM, if they were saved. */
     TestEntry inSharedJvm() {
-        Matcher totals = TOTALS.matcher(recorded.fingerprint().entries().getOrDefault(Observations.TEST_SHARED, ""));
-        if (!totals.matches()) {
-            return this;
-        }
-        Counts shared = new Counts(
-                Long.parseLong(totals.group(1)), Long.parseLong(totals.group(2)), Long.parseLong(totals.group(3)));
-        Counts offset = shared.minus(recorded.figures().steady().retaining(List.of()));
-        return new TestEntry(baseline, name, recorded.shiftedBy(offset));
-    }
-
-    /** The value of {@link Observations#TEST_SHARED} for a cost. */
-    static String totals(Cost shared) {
-        Counts steady = shared.figures().steady();
-        return steady.instructions() + " " + steady.blocks() + " " + steady.bytes();
+        Counts alone = recorded.figures().steady().retaining(List.of());
+        return recorded.metadata()
+                .markers()
+                .sharedTotals()
+                .map(shared -> new TestEntry(baseline, name, recorded.shiftedBy(shared.minus(alone))))
+                .orElse(this);
     }
 
     /** Whether both count the same methods or requests, or both count the body of their test. */
@@ -95,9 +81,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
         String before = inside(recorded.fingerprint());
         String after = inside(now);
         if (now.countsRequests()) {
-            return now.entries()
-                    .get(Fingerprint.THREADS)
-                    .equals(recorded.fingerprint().entries().get(Fingerprint.THREADS));
+            return now.hasThreadsOf(recorded.fingerprint());
         }
         if (after.isEmpty()) {
             return false;
@@ -125,16 +109,14 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
     }
 
     /** Whether the agent gave the same warnings as when this was recorded. In a shared JVM, it also warns of earlier tests. */
-    boolean hasWarningsOf(Fingerprint now) {
-        return recorded.fingerprint().differencesTo(now).stream()
-                .map(Fingerprint.Difference::name)
-                .noneMatch(List.of(Observations.PENDING_TASKS, Observations.LIBRARY_WARNINGS)::contains);
+    boolean hasWarningsOf(RunMetadata now) {
+        return recorded.metadata().warnings().equals(now.warnings());
     }
 
     /** Whether the test had these inputs when this was recorded. Those with settings are never recorded. */
     boolean has(TestInputs inputs) {
-        String saved = recorded.fingerprint().entries().get(Observations.TEST_INPUTS);
-        return inputs.publicDigest().filter(digest -> digest.equals(saved)).isPresent();
+        return inputs.publicDigest().isPresent()
+                && inputs.publicDigest().equals(recorded.fingerprint().testInputs());
     }
 
     /** The class in the test's name. */
@@ -185,7 +167,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
     }
 
     private static String inside(Fingerprint conditions) {
-        return conditions.entries().getOrDefault(Fingerprint.INSIDE, "");
+        return conditions.inside().orElse("");
     }
 
     private static String withoutModule(String methods) {
@@ -194,7 +176,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
 
     /** Postage's flags come first, and the last of them is never one that a test could have. */
     private static List<String> ownFlags(Fingerprint conditions) {
-        List<String> flags = flags(conditions);
+        List<String> flags = conditions.flags();
         int end = flags.size();
         while (end > 0
                 && (SETTING.matcher(flags.get(end - 1)).matches()
@@ -205,11 +187,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
     }
 
     private static List<String> testOptions(Fingerprint conditions) {
-        List<String> flags = flags(conditions);
+        List<String> flags = conditions.flags();
         return flags.subList(ownFlags(conditions).size(), flags.size());
-    }
-
-    private static List<String> flags(Fingerprint conditions) {
-        return List.of(conditions.entries().getOrDefault(Fingerprint.FLAGS, "").split(" (?=-)", -1));
     }
 }

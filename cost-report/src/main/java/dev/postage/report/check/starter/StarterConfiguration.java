@@ -92,7 +92,7 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
         Cost cost = costs.getLast();
         lines.add("limits:  # " + (plan.isService() ? "for the whole service" : "per message")
                 + ", measured with Java "
-                + cost.runs().fingerprint().entries().getOrDefault("java.runtime.version", "of another version"));
+                + cost.runs().fingerprint().javaVersion());
         limits(cost).forEach(limit -> lines.add("  - " + limit));
         lines.addAll(endpoints());
         return lines;

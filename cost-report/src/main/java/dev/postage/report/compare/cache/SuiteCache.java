@@ -239,9 +239,7 @@ public final class SuiteCache {
         parts.add("environment "
                 + environment.describe(
                         SettingNames.of(repository, commit, libraries), repository.includedDigest() + build));
-        run.suites()
-                .values()
-                .forEach(suite -> parts.add("jvm " + suite.fingerprint().entries()));
+        run.suites().values().forEach(suite -> parts.add("jvm " + suite.fingerprint()));
         return String.join("\n", parts);
     }
 }

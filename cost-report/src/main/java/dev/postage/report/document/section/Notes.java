@@ -22,8 +22,6 @@ import dev.postage.report.document.text.UnitNotes;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.Result;
 import dev.postage.report.result.TestSuite;
-import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.ReplacedLimit;
 import java.util.Comparator;
@@ -86,7 +84,7 @@ final class Notes {
     }
 
     private static List<String> unsupportedLibraries(Result report, Measured measured) {
-        return report.rows().condition(measured, Observations.LIBRARY_WARNINGS).stream()
+        return report.rows().metadata(measured).warnings().libraries().stream()
                 .map(warning -> measured.name() + ": " + warning)
                 .toList();
     }
@@ -104,9 +102,8 @@ final class Notes {
 
     private static List<String> sharedJvms(Result report) {
         long tests = report.measured().stream()
-                .filter(measured -> report.rows()
-                        .condition(measured, Fingerprint.SHARED_JVM)
-                        .isPresent())
+                .filter(measured ->
+                        report.rows().metadata(measured).fingerprint().isOfSharedJvm())
                 .count();
         String note = " matched the baseline in a shared JVM. The cold start is not measured there, so the figure shown"
                 + " is the baseline's.";

@@ -92,10 +92,10 @@ final class ReportSummary {
     /** The conditions of the measurement, which the page shows above its numbers. */
     static List<String> conditions(Result report) {
         Stream<String> java = Stream.concat(
-                        Stream.of(report.rows().fingerprint()),
-                        report.suites().stream().map(TestSuite::conditions))
-                .flatMap(conditions -> Stream.ofNullable(conditions.get(Fingerprint.JAVA_VERSION)))
-                .map(version -> "Java " + version);
+                        Stream.of(report.rows().commonFingerprint()),
+                        report.suites().stream().map(TestSuite::fingerprint))
+                .filter(Fingerprint::hasJavaVersion)
+                .map(conditions -> "Java " + conditions.javaVersion());
         Stream<String> baselines = Stream.concat(
                         report.measured().stream()
                                 .flatMap(measured -> measured.judgement().baseline().stream())

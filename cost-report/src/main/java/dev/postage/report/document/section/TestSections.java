@@ -1,6 +1,5 @@
 package dev.postage.report.document.section;
 
-import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
@@ -33,7 +32,6 @@ import dev.postage.report.document.text.ServerTestNotes;
 import dev.postage.report.result.Judgement.Word;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.Result;
-import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.verdict.LimitCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,10 +83,7 @@ public final class TestSections {
         AcceptSections.of(report).forEach(section -> section.content().forEach(content::add));
         if (!breach || verbose) {
             // two windows of a server's run always differ a little
-            boolean ofServer = report.rows()
-                    .condition(measured, Fingerprint.THREADS)
-                    .filter(threads -> threads.startsWith(ServiceCounts.THREAD_PREFIX))
-                    .isPresent();
+            boolean ofServer = report.rows().metadata(measured).fingerprint().countsRequests();
             content.paragraph(costLine(measured.name(), measured.metrics(), measured.steady()::of)
                     + SizeSections.atSize(measured) + " (" + ExactnessFormatter.word(measured) + ")");
             if (verbose || !ofServer) {

@@ -3,8 +3,8 @@ package dev.postage.report.document.text;
 import dev.postage.report.result.Judgement;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.Result;
-import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.Observations.DateRead;
 import dev.postage.report.verdict.LimitCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,35 +25,43 @@ public final class ClockNotes {
      */
     public static List<String> dates(Result report, boolean relevant) {
         Function<Measured, Optional<String>> read = measured -> report.rows()
-                .condition(measured, Observations.DATE)
-                .filter(date -> !date.equals(Observations.UNREAD) && couldMatter(measured, date) == relevant);
-        return grouped(report, read, (names, date) -> names + ": read " + inWords(date));
+                .metadata(measured)
+                .observations()
+                .date()
+                .filter(date -> couldMatter(measured, date) == relevant)
+                .flatMap(ClockNotes::inWords);
+        return grouped(report, read, (names, date) -> names + ": read " + date);
     }
 
-    private static String inWords(String date) {
-        return date.equals(Observations.FIXED)
-                ? "a fixed date, " + Observations.FIXED_DATE + ". If its work depends on the date, add --clock real."
-                : "the real date" + date.replaceFirst(Observations.REAL, "") + ".";
+    private static Optional<String> inWords(DateRead date) {
+        return switch (date) {
+            case DateRead.Unread _ -> Optional.empty();
+            case DateRead.Fixed _ ->
+                Optional.of("a fixed date, " + Observations.FIXED_DATE
+                        + ". If its work depends on the date, add --clock real.");
+            case DateRead.Real(Optional<String> reason) ->
+                Optional.of("the real date" + reason.map(", "::concat).orElse("") + ".");
+        };
     }
 
     /** A fixed date is the rule, so it is only worth a note if the lines show that the program uses it. */
-    private static boolean couldMatter(Measured measured, String date) {
+    private static boolean couldMatter(Measured measured, DateRead date) {
         Optional<Boolean> used = measured.sourceLines()
                 .filter(lines -> !lines.costliest().isEmpty())
                 .map(lines -> !lines.ignoresDate());
-        return date.equals(Observations.FIXED)
-                ? used.orElse(false)
-                : used.orElse(true) || !measured.certainty().exact();
+        return switch (date) {
+            case DateRead.Unread _ -> false;
+            case DateRead.Fixed _ -> used.orElse(false);
+            case DateRead.Real _ -> used.orElse(true) || !measured.certainty().exact();
+        };
     }
 
     /** The warnings; empty if there are none. */
     public static List<String> warnings(Result report) {
         List<String> lines = new ArrayList<>(grouped(
                 report,
-                measured -> report.rows()
-                        .condition(measured, Fingerprint.CLOCK)
-                        .filter(clock -> clock.startsWith(Fingerprint.REAL_CLOCK)),
-                (names, clock) -> "The clock of " + names + " was " + clock + ": time-dependent work may vary."));
+                measured -> report.rows().metadata(measured).fingerprint().whyRealClock(),
+                (names, why) -> "The clock of " + names + " was real, " + why + ": time-dependent work may vary."));
 
         lines.addAll(grouped(
                 report,

@@ -11,7 +11,6 @@ import dev.postage.report.result.Judgement.Word;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.Result;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.ServiceRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,7 +85,7 @@ public final class ExactnessFormatter {
 
     /** Whether it is a result of a service under load, whose measurements are rounds in one JVM. */
     public static boolean isOfService(Result report, Measured measured) {
-        return report.rows().condition(measured, ServiceRow.SERVICE_ENTRY).isPresent();
+        return report.rows().metadata(measured).serviceRow().isPresent();
     }
 
     /** Whether only one JVM was measured, and all parts of its run cost the same. */

@@ -180,18 +180,18 @@ public final class IncomparabilityFormatter {
         for (Fingerprint.Difference difference : differences) {
             String before = value(difference.before());
             String now = value(difference.now());
-            switch (difference.name()) {
-                case Fingerprint.JAVA_VERSION ->
+            switch (difference.subject()) {
+                case JAVA_VERSION ->
                     reasons.addFirst(reason("Baseline " + baseline + " was recorded with Java " + before
                             + ", but this run used Java " + now
                             + ". Use the same version, or save a baseline for this one."));
-                case Fingerprint.UNIT ->
+                case UNIT ->
                     reasons.add(reason("Baseline " + baseline + " counts " + before + ", but this run counts " + now
                             + ". Run both with the same JIT flags."));
-                case Fingerprint.AGENT_VERSION ->
+                case AGENT_VERSION ->
                     reasons.add(reason("Postage now counts work that baseline " + baseline
                             + " left out. Save the baseline again."));
-                default -> others.add(difference(difference));
+                case PROGRAM, OTHER_AGENTS, OTHER -> others.add(difference(difference));
             }
         }
         if (!others.isEmpty()) {
@@ -204,7 +204,7 @@ public final class IncomparabilityFormatter {
     }
 
     private static boolean countedJacoco(Fingerprint.Difference difference) {
-        return difference.name().equals(Fingerprint.OTHER_AGENTS)
+        return difference.subject() == Fingerprint.Subject.OTHER_AGENTS
                 && value(difference.before()).contains("jacoco");
     }
 

@@ -4,7 +4,6 @@ import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.Result;
-import dev.postage.report.runs.Fingerprint;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,7 +40,9 @@ public final class ServerTestNotes {
         String method =
                 test.name().substring(Math.max(0, test.name().indexOf('#'))).replaceFirst("(?s)[(\\[].*", "");
         boolean countsBody = report.rows()
-                .condition(test, Fingerprint.INSIDE)
+                .metadata(test)
+                .fingerprint()
+                .inside()
                 .filter(inside -> inside.contains(method))
                 .isPresent();
         boolean calls = test.metrics().stream()

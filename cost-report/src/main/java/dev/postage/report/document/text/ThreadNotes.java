@@ -10,9 +10,8 @@ import dev.postage.report.result.Measured;
 import dev.postage.report.result.OtherThreads.Pool;
 import dev.postage.report.result.Result;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Fingerprint.CountedThreads;
 import dev.postage.report.runs.Items;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.ThreadFilter;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,13 +40,14 @@ public final class ThreadNotes {
     public static List<String> pendingTasks(Result report) {
         return ScenarioNotes.named(
                 report,
-                measured -> report.rows()
-                        .condition(measured, Observations.PENDING_TASKS)
+                measured -> Optional.of(
+                                report.rows().metadata(measured).warnings().pendingTasks())
+                        .filter(tasks -> tasks > 0)
                         .map(tasks -> tasks + NEVER_RAN));
     }
 
     private static boolean isDefault(Result report, Measured measured) {
-        return report.rows().condition(measured, Fingerprint.THREADS).equals(Optional.of(Fingerprint.DELIVERING));
+        return report.rows().metadata(measured).fingerprint().threads() == CountedThreads.DELIVERING;
     }
 
     private static boolean missesMost(Measured measured) {

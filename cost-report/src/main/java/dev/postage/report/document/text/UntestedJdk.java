@@ -2,6 +2,7 @@ package dev.postage.report.document.text;
 
 import dev.postage.agent.library.JdkRelease;
 import dev.postage.report.result.Result;
+import dev.postage.report.result.TestSuite;
 import dev.postage.report.runs.Fingerprint;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,11 +15,10 @@ public final class UntestedJdk {
     public static List<String> notes(Result report) {
         return Stream.concat(
                         report.measured().stream()
-                                .flatMap(row -> report.rows().condition(row, Fingerprint.JAVA_VERSION).stream()),
-                        report.suites().stream()
-                                .map(suite -> suite.conditions().getOrDefault(Fingerprint.JAVA_VERSION, "")))
-                .map(version -> version.split("\\D", 2)[0])
-                .filter(release -> release.matches("\\d{1,9}") && Integer.parseInt(release) > JdkRelease.NEWEST_TESTED)
+                                .map(row -> report.rows().metadata(row).fingerprint()),
+                        report.suites().stream().map(TestSuite::fingerprint))
+                .map(Fingerprint::javaRelease)
+                .filter(release -> release > JdkRelease.NEWEST_TESTED)
                 .distinct()
                 .map(release -> "Postage has not been tested on Java " + release + ", only up to Java "
                         + JdkRelease.NEWEST_TESTED + ", so it may miss some of the JDK's work.")

@@ -5,6 +5,7 @@ import dev.postage.agent.counts.LiveMemory.Size;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.measure.heap.FieldTree.Node;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Items;
 import dev.postage.report.runs.RetainedMemory;
 import java.util.HashMap;
@@ -22,17 +23,12 @@ final class RetainedTypes {
 
     private final Map<String, Size> retained;
 
-    private final long arrayHeaderBytes;
-    private final long referenceBytes;
-    private final long alignmentBytes;
+    private final Fingerprint.ObjectLayout layout;
 
     RetainedTypes(Cost cost) {
         retained = sizes(cost.figures().steady());
 
-        Map<String, String> layout = cost.runs().fingerprint().entries();
-        arrayHeaderBytes = Long.parseLong(layout.get("array.header"));
-        referenceBytes = Long.parseLong(layout.get("reference.size"));
-        alignmentBytes = Long.parseLong(layout.get("object.alignment"));
+        layout = cost.runs().fingerprint().layout();
     }
 
     /** The retained types of a steady cost, with direct memory. */
@@ -58,12 +54,12 @@ final class RetainedTypes {
     }
 
     void addObjectArray(Node node, String type, long length) {
-        addArray(node, type, length * referenceBytes);
+        addArray(node, type, length * layout.referenceBytes());
     }
 
     void addArray(Node node, String type, long contentBytes) {
         if (retained.containsKey(type)) {
-            node.add(type, new Size(1, roundUp(arrayHeaderBytes + contentBytes, alignmentBytes)));
+            node.add(type, new Size(1, roundUp(layout.arrayHeaderBytes() + contentBytes, layout.alignmentBytes())));
         }
     }
 

@@ -5,7 +5,7 @@ import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.Observations.DateRead;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -113,20 +113,20 @@ final class DatePolicy {
     }
 
     /**
-     * The value of {@link Observations#DATE} for a run.
+     * The date that a run read; empty if it had the machine's clock and did not read it.
      *
      * @param fixable whether the run's JVM could have had the fixed date
      */
-    public Optional<String> observed(ScenarioPlan plan, boolean fixable, boolean startedReal, ContactLog log) {
+    public Optional<DateRead> observed(ScenarioPlan plan, boolean fixable, boolean startedReal, ContactLog log) {
         if (!fixable) {
-            return log.readDate() ? Optional.of(Observations.REAL) : Optional.empty();
+            return log.readDate() ? Optional.of(new DateRead.Real(Optional.empty())) : Optional.empty();
         }
         if (!log.readDate()) {
-            return Optional.of(Observations.UNREAD);
+            return Optional.of(new DateRead.Unread());
         }
         return Optional.of(
                 startedReal || log.firstContact().isPresent()
-                        ? Observations.REAL + ", because it " + reasons.get(plan)
-                        : Observations.FIXED);
+                        ? new DateRead.Real(Optional.of("because it " + reasons.get(plan)))
+                        : new DateRead.Fixed());
     }
 }

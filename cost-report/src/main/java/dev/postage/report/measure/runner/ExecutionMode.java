@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * trusted.
  */
 final class ExecutionMode {
-    private static final String VERSION = "java.runtime.version";
+
     private static final String COMPILER = "jvm.compiler";
     private static final String OFF = "jvm.intrinsics.off";
     private static final String ALL_BODIES = "instructions";
@@ -34,7 +34,8 @@ final class ExecutionMode {
      * @param known the intrinsics that must be off for C1 to count what the interpreter counts
      */
     static SortedMap<String, String> entries(Map<String, String> agent, List<String> known) {
-        int feature = Runtime.Version.parse(agent.getOrDefault(VERSION, "1")).feature();
+        int feature = Runtime.Version.parse(agent.getOrDefault(Fingerprint.JAVA_VERSION, "1"))
+                .feature();
         Set<String> off = Set.of(agent.getOrDefault(OFF, "").split(",", -1));
         List<String> knownOff = known.stream().filter(off::contains).toList();
         boolean allOff = !known.isEmpty() && knownOff.equals(known);

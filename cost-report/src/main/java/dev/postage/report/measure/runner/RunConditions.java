@@ -9,7 +9,6 @@ import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Glob;
-import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Redaction;
 import dev.postage.report.runs.Run;
@@ -25,8 +24,6 @@ import java.util.stream.Stream;
 
 /** Completes a run's fingerprint with the conditions that only the launching side knows. */
 final class RunConditions {
-    /** The agent's entry for the JVM's flags. */
-    private static final String FLAGS = "jvm.flags";
 
     /** The directory part of an absolute path, which differs between machines and runs. */
     private static final Pattern FOLDERS =
@@ -54,7 +51,7 @@ final class RunConditions {
             throws IOException {
         ChildJvm jvm = shared.jvm();
         String classPathDigest = shared.classPathDigest(filled);
-        Map<String, String> code = shared.codeEntries(plan);
+
         List<String> intrinsics = jvm.mode().intrinsics(jvm.java());
         TreeMap<String, String> entries =
                 new TreeMap<>(ExecutionMode.entries(run.fingerprint().entries(), intrinsics));
@@ -65,7 +62,7 @@ final class RunConditions {
         }
         entries.put(Fingerprint.PROGRAM + "classPath", classPathDigest);
         entries.put(PlatformChange.PROGRAM_DIGEST, classPathDigest.substring(0, SHORT_DIGEST_DIGITS));
-        entries.putAll(code);
+        entries.putAll(shared.codeFingerprint(plan).entries());
         entries.putAll(InputConditions.of(plan.program()));
         entries.putAll(scope(plan));
         if (plan.rules().clock() == Clock.WORK) {
@@ -77,19 +74,19 @@ final class RunConditions {
         }
         InheritedOptions inherited = new InheritedOptions(plan.inheritedOptions());
         entries.putAll(inherited.entries(run.fingerprint()));
-        String flags = run.fingerprint().entries().get(FLAGS);
-        if (flags != null) {
+        if (!run.fingerprint().flags().isEmpty()) {
+            String flags = String.join(" ", run.fingerprint().flags());
             InheritedOptions cap = new InheritedOptions(HeapCap.ofMeasured(plan, filled, jvm.environment()));
             String own = JvmCommands.withoutTuning(cap.removedFromFlags(inherited.removedFromFlags(flags)));
             String same = base.map(jdk -> jdk.withoutPaths(own)).orElse(own);
-            entries.put(FLAGS, shortened(unfilled(same, plan.program().words(), filled.words())));
+            entries.put(
+                    Fingerprint.FLAGS, shortened(unfilled(same, plan.program().words(), filled.words())));
         }
-        String agents = run.fingerprint().entries().get(Fingerprint.AGENT_ARGUMENTS);
-        if (agents != null) {
+        run.fingerprint().agentArguments().ifPresent(agents -> {
             String same =
                     unfilled(inherited.removedFromAgents(agents), plan.program().words(), filled.words());
             entries.put(Fingerprint.AGENT_ARGUMENTS, FOLDERS.matcher(same).replaceAll(""));
-        }
+        });
         entries.putAll(HostConditions.of(filled, jvm.environment()));
         return run.withFingerprint(entries);
     }
@@ -112,7 +109,7 @@ final class RunConditions {
             entries.put(Fingerprint.INSIDE, patterns(plan.rules().inside().stream()));
         }
         BenchmarkCase.of(plan)
-                .ifPresent(benchmark -> entries.put(Operations.PER_DELIVERY, Long.toString(benchmark.operations())));
+                .ifPresent(benchmark -> entries.put(Fingerprint.OPERATIONS, Long.toString(benchmark.operations())));
         entries.put("counted.without", patterns(plan.rules().excluded().stream()));
         return entries;
     }

@@ -3,34 +3,28 @@ package dev.postage.report.measure.runner;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.launch.ClockHint;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.Observations.DateRead;
 import dev.postage.report.runs.Run;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * What one run shows about the date and the random numbers that its program had.
  *
- * @param date the value of {@link Observations#DATE}, if there is one
+ * @param date as in {@link Observations}
  * @param randomClasses the classes that drew the same random numbers as in every other run
  * @param reachedOut whether the program wrote a file or reached another process
  */
-public record RunObservations(Optional<String> date, List<String> randomClasses, boolean reachedOut) {
+public record RunObservations(Optional<DateRead> date, List<String> randomClasses, boolean reachedOut) {
 
     /** The JDK's own switch, which the agent extends to all generators. */
     public static final String FRESH_SEEDS = "-Djava.util.secureRandomSeed=true";
 
-    /** The entries for the run's fingerprint. */
-    public Map<String, String> entries(Run run) {
-        Map<String, String> entries = new TreeMap<>();
-        date.ifPresent(value -> entries.put(Observations.DATE, value));
+    public Run addTo(Run run) {
         // a program that finds all its IDs stored only looks for their files
         boolean looksForFiles = run.measured().total().extra(MetricType.FILE_OPERATIONS.key()) >= run.n();
-        if (!randomClasses.isEmpty() && (reachedOut || looksForFiles)) {
-            entries.put(Observations.RANDOM, String.join(" ", randomClasses));
-        }
-        return entries;
+        List<String> mayCollide = reachedOut || looksForFiles ? randomClasses : List.of();
+        return run.with(run.metadata().observing(seen -> seen.withDateAndRandom(date, mayCollide)));
     }
 
     /**
@@ -40,7 +34,7 @@ public record RunObservations(Optional<String> date, List<String> randomClasses,
      * @param inTest whether the program is a test with {@code @MessageCost}
      */
     public String hints(List<String> lastLines, boolean inTest) {
-        return date.filter(Observations.FIXED::equals)
+        return date.filter(DateRead.Fixed.class::isInstance)
                         .flatMap(_ -> ClockHint.of(lastLines, inTest))
                         .orElse("")
                 + seedHint();

@@ -336,7 +336,7 @@ public final class ScenarioRunner {
             launcher.requireSuccess(
                     plan, order.deliveries(), result, observed.hints(result.lastLines(), plan.isTest()));
             Run run = read(order, own.counts(), result);
-            return Optional.of(run.withFingerprint(observed.entries(run)));
+            return Optional.of(observed.addTo(run));
         } finally {
             own.deleteCounts();
         }

@@ -14,7 +14,7 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Sizes;
 import dev.postage.report.launch.process.Command;
 import dev.postage.report.runs.CallTree;
-import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunFile;
@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Runs a service in a fresh JVM with the agent, and takes a snapshot after each run of its load. Its seeds and its clock are real,
@@ -141,10 +142,13 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
 
     /** If no package is known, the agent goes by the main class. */
     private List<String> ownCode(ScenarioPlan plan) {
-        String packages = shared.codeEntries(plan).get(Fingerprint.PACKAGES);
+        Set<String> packages = OwnCode.of(shared.codeFingerprint(plan)).prefixes();
         return packages.isEmpty()
                 ? List.of()
-                : List.of((ClassPrefixes.UNNAMED_PACKAGE + " " + packages).split(" ", -1));
+                : Stream.concat(
+                                Stream.of(ClassPrefixes.UNNAMED_PACKAGE),
+                                packages.stream().sorted())
+                        .toList();
     }
 
     /** What to do with a service once it is ready. */

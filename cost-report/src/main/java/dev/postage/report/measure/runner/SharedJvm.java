@@ -123,8 +123,7 @@ final class SharedJvm implements AutoCloseable {
         } finally {
             Files.deleteIfExists(files.counts());
         }
-        String flags =
-                run.fingerprint().entries().get(Fingerprint.FLAGS).replace(" " + String.join(" ", QUICK_START), "");
+        String flags = String.join(" ", run.fingerprint().flags()).replace(" " + String.join(" ", QUICK_START), "");
         Run marked = run.withFingerprint(Map.of(Fingerprint.FLAGS, flags, Fingerprint.SHARED_JVM, "yes"));
         return RunConditions.addTo(
                 marked,

@@ -8,6 +8,7 @@ import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.runs.Fingerprint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +40,7 @@ public final class SharedRunState {
         try {
             jdk(plan.rules().clock());
             classPathDigest(plan.program());
-            codeEntries(plan);
+            codeFingerprint(plan);
         } catch (LaunchException | IOException _) {
             // the run tries again, and reports the failure with the scenario's name
         }
@@ -48,8 +49,8 @@ public final class SharedRunState {
     /** Reads a scenario's class path on another thread. With many jars that takes seconds, and its first run need not wait. */
     void readClassPathAhead(ScenarioPlan plan) {
         // the task swallows a failure, which the run meets again and reports
-        Thread reader =
-                new Thread(new FutureTask<>(() -> classPathDigest(plan.program()) + codeEntries(plan)), "class path");
+        Thread reader = new Thread(
+                new FutureTask<>(() -> classPathDigest(plan.program()) + codeFingerprint(plan)), "class path");
         reader.setDaemon(true);
         reader.start();
     }
@@ -66,8 +67,8 @@ public final class SharedRunState {
         return digests.remembered(program.classPath());
     }
 
-    Map<String, String> codeEntries(ScenarioPlan plan) {
-        return plan.codeEntries(ownPackages);
+    Fingerprint codeFingerprint(ScenarioPlan plan) {
+        return plan.codeFingerprint(ownPackages);
     }
 
     synchronized PatchedJdk jdk(Clock clock) throws LaunchException, InterruptedException {

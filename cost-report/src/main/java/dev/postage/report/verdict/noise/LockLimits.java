@@ -7,7 +7,6 @@ import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
 import dev.postage.report.runs.NoiseThresholds;
-import dev.postage.report.runs.ServiceRow;
 import java.util.List;
 import java.util.Map;
 
@@ -40,7 +39,7 @@ public final class LockLimits {
         List<MetricId> counted = now.figures().metricsSharedWith(before.figures());
         if (!counted.contains(locks)
                 || counted.stream().anyMatch(metric -> metric.type() == MetricType.LOCKS_SHARED)
-                || ServiceRow.of(now.fingerprint()).isPresent()) {
+                || now.metadata().serviceRow().isPresent()) {
             return List.of();
         }
         long growth =

@@ -6,7 +6,6 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ThreadTotals;
@@ -42,7 +41,7 @@ public final class WaitLimits {
     /** A timer ticks equally often in all JVMs on one machine, but more often on a slower one. */
     private static long ofIdleThreads(MetricId metric, Cost cost) {
         RunSet runs = cost.runs();
-        if (runs.fingerprint().entries().containsKey(Fingerprint.INSIDE) || runs.oneJvm()) {
+        if (runs.fingerprint().inside().isPresent() || runs.oneJvm()) {
             // all that is counted then belongs to a message
             return 0;
         }

@@ -12,7 +12,6 @@ import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
-import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.verdict.Culprits;
@@ -110,7 +109,7 @@ public final class ScenarioNotices {
 
     private Stream<MethodGrowth> withMoreOwnInstructions() {
         if (Culprits.mayExplain(judged)
-                || !cost.runs().fingerprint().entries().containsKey(ServiceRow.CONSUMERS_ENTRY)) {
+                || cost.runs().metadata().observations().consumers().isEmpty()) {
             return Stream.empty();
         }
         long messages = cost.figures().messages();
@@ -217,7 +216,7 @@ public final class ScenarioNotices {
     }
 
     private long total(Amount perMessage, long deliveries) {
-        long messages = deliveries * Operations.perDelivery(cost.runs().fingerprint());
+        long messages = deliveries * cost.runs().fingerprint().operationsPerDelivery();
         return Math.round((double) perMessage.difference() * messages / perMessage.messages());
     }
 }

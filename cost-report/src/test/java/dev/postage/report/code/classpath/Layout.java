@@ -24,13 +24,14 @@ record Layout(Path root) {
         List<String> words = Stream.of(commandLine.split(" "))
                 .map(word -> word.replace(",", File.pathSeparator))
                 .toList();
-        return new ScenarioPlan(
+        List<String> packages = new ScenarioPlan(
                         "com.acme.TillTest#adds",
                         new Program(words, root),
                         List.of(deliveryPoints),
                         List.of(),
                         ThreadFilter.standard())
                 .ownPackages(new OwnPackages());
+        return String.join(" ", packages);
     }
 
     void folder(String path, String... classes) throws IOException {

@@ -58,6 +58,8 @@ final class LibraryListTest {
     }
 
     private Map<String, String> entries(String... arguments) {
-        return new OwnPackages().entries(ClassPath.of(List.of(arguments), root), Optional.empty(), List.of());
+        return new OwnPackages()
+                .fingerprint(ClassPath.of(List.of(arguments), root), Optional.empty(), List.of())
+                .entries();
     }
 }

@@ -13,9 +13,9 @@ import dev.postage.report.cost.Scenario;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.result.Costs;
 import dev.postage.report.result.Result;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.verdict.Judge;
@@ -45,7 +45,7 @@ final class HandedOverTest {
 
     @Test
     void everyFormatNamesFollowedTasksThatNeverRan() throws Exception {
-        assertThat(formats(report(0, 0, Map.of(Observations.PENDING_TASKS, "17"))))
+        assertThat(formats(report(0, 0, Map.of(StoredMetadata.PENDING_TASKS, "17"))))
                 .allSatisfy(text ->
                         assertThat(text).contains("17 of the tasks that the largest run handed over never ran"));
     }
@@ -53,7 +53,7 @@ final class HandedOverTest {
     @Test
     void everyFormatPassesOnWarningsAboutLibraries() throws Exception {
         String warning = "Postage does not support this version of Kotlin.";
-        Result report = report(0, 0, Map.of(Observations.LIBRARY_WARNINGS, warning));
+        Result report = report(0, 0, Map.of(StoredMetadata.LIBRARY_WARNINGS, warning));
         assertThat(formats(report)).allSatisfy(text -> assertThat(text).contains(warning));
         assertThat(TestOutput.render(report, false)).contains(warning);
     }
@@ -84,8 +84,8 @@ final class HandedOverTest {
                 snapshots.add(new Snapshot(
                         snapshot.mark(), snapshot.threads(), new Handovers(3 + handled * tasks, handled * dispatches)));
             }
-            runs.add(Run.withDeliveryPoint(n, program.raw(n, snapshots), ThreadFilter.standard())
-                    .withFingerprint(observed));
+            observed.forEach(program::fingerprint);
+            runs.add(Run.withDeliveryPoint(n, program.raw(n, snapshots), ThreadFilter.standard()));
         }
         Cost cost = Cost.of(Scenario.of("till", Expectation.EXACT), List.of(RunSet.of(runs)), Owners.standard());
         return Result.of(new Report(List.of(new Judge(Optional.empty(), List.of()).judge(cost, List.of())), false));

@@ -6,7 +6,7 @@ import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.Observations.DateRead;
 import dev.postage.report.runs.ThreadFilter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,20 +68,20 @@ final class RealDateTest {
     void aBrokerOrARecentInputNeedsTheRealDateFromTheStart() throws Exception {
         Files.writeString(folder.resolve("new.csv"), now);
 
-        assertThat(dateOf(plan("App", "{broker}"))).isEqualTo(Observations.REAL + ", because it uses a broker");
+        assertThat(dateOf(plan("App", "{broker}"))).isEqualTo(real("because it uses a broker"));
         assertThat(List.of(
                         dateOf(plan("App", now)),
                         dateOf(plan("-Dsince=" + now, "App")),
                         dateOf(plan(Inputs.of(List.of("SINCE=" + now), Optional.empty()), "App")),
                         dateOf(plan(Inputs.of(List.of(), Optional.of("new.csv")), "App"))))
-                .containsOnly(Observations.REAL + ", because it is given a recent date as input");
+                .containsOnly(real("because it is given a recent date as input"));
     }
 
     @Test
     void aDateInTheClassPathOrAnInheritedVariableIsNoInput() throws Exception {
-        assertThat(dateOf(plan("-cp", "build-" + now.substring(0, 10), "App"))).isEqualTo(Observations.FIXED);
+        assertThat(dateOf(plan("-cp", "build-" + now.substring(0, 10), "App"))).isEqualTo(new DateRead.Fixed());
         assertThat(dateOf(plan(Inputs.NONE.passingOn(Map.of("BUILD_STARTED", now)), "App")))
-                .isEqualTo(Observations.FIXED);
+                .isEqualTo(new DateRead.Fixed());
     }
 
     @Test
@@ -90,18 +90,22 @@ final class RealDateTest {
         ContactLog log = log("write out/orders.csv;connect;date");
         policy.mustRepeat(plan, plan.program(), log);
 
-        assertThat(policy.observed(plan, true, false, log))
-                .hasValue(Observations.REAL + ", because it writes to orders.csv");
-        assertThat(policy.observed(plan, true, true, log("connect"))).hasValue(Observations.UNREAD);
+        assertThat(policy.observed(plan, true, false, log)).hasValue(real("because it writes to orders.csv"));
+        assertThat(policy.observed(plan, true, true, log("connect"))).hasValue(new DateRead.Unread());
     }
 
     @Test
     void aJvmThatCannotHaveTheFixedDateNeedsNoReason() {
-        assertThat(policy.observed(plan("App"), false, false, log("date"))).hasValue(Observations.REAL);
+        assertThat(policy.observed(plan("App"), false, false, log("date")))
+                .hasValue(new DateRead.Real(Optional.empty()));
         assertThat(policy.observed(plan("App"), false, false, log("connect"))).isEmpty();
     }
 
-    private String dateOf(ScenarioPlan plan) throws LaunchException {
+    private static DateRead real(String reason) {
+        return new DateRead.Real(Optional.of(reason));
+    }
+
+    private DateRead dateOf(ScenarioPlan plan) throws LaunchException {
         return policy.observed(plan, true, policy.startsReal(plan, plan.program(), Map.of()), log("date"))
                 .orElseThrow();
     }

@@ -62,7 +62,7 @@ public final class Comparisons {
                 entry.spread(),
                 Optional.empty(),
                 new RecordedBreakdown(entry.methods(), entry.types(), TimeEstimate.pricesId(), List.of()),
-                new RecordedScope(entry.fingerprint(), entry.scope().coverage(), Set.of()),
+                new RecordedScope(entry.metadata(), entry.scope().coverage(), Set.of()),
                 List.of());
     }
 

@@ -12,6 +12,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.ServiceRow;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
 import dev.postage.report.verdict.Judged;
@@ -104,7 +105,7 @@ final class ConsumerWithoutRowTest {
 
     private static Cost consumer(String className, long own, long inLibrary) throws RunException {
         return Samples.cost(
-                "shop", background(className, own, inLibrary).fingerprint(ServiceRow.CONSUMERS_ENTRY, "Shop#ship"));
+                "shop", background(className, own, inLibrary).fingerprint(StoredMetadata.CONSUMERS, "Shop#ship"));
     }
 
     private static SampleProgram background(String className, long own, long inLibrary) {

@@ -11,7 +11,7 @@ import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
-import dev.postage.report.runs.ServiceRow;
+import dev.postage.report.runs.StoredMetadata;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.BuiltIns;
 import dev.postage.report.sample.SampleProgram;
@@ -170,7 +170,7 @@ final class ScenarioNoticesTest {
     }
 
     static SampleProgram inRow(String row, SampleProgram program) {
-        return program.fingerprint(ServiceRow.SERVICE_ENTRY, "shop").fingerprint("service.row", row);
+        return program.fingerprint(StoredMetadata.SERVICE, "shop").fingerprint("service.row", row);
     }
 
     @Test

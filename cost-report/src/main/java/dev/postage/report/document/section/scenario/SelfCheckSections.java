@@ -17,7 +17,6 @@ import dev.postage.report.result.Judgement;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.Result;
 import dev.postage.report.runs.Coverage;
-import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -217,16 +216,17 @@ public final class SelfCheckSections {
 
     private static List<String> otherAgents(Result report) {
         Map<String, List<String>> scenariosByAgents = new TreeMap<>(ScenarioNotes.namesByValue(
-                report, measured -> report.rows().condition(measured, Fingerprint.OTHER_AGENTS).stream()));
-        scenariosByAgents.remove("");
+                report, measured -> report.rows().metadata(measured).fingerprint().otherAgents().stream()));
+
         List<String> lines = new ArrayList<>();
         scenariosByAgents.forEach((agents, names) -> {
             String which = names.size() == report.measured().size() ? "" : " of " + String.join(", ", names);
             lines.add("Other agents in the measured JVM" + which + ": " + agents
                     + ". The counts include the code that they add.");
         });
-        if (scenariosByAgents.keySet().stream()
-                .anyMatch(agents -> agents.contains("(after)") || agents.contains("(attached)"))) {
+        if (report.measured().stream()
+                .anyMatch(measured ->
+                        report.rows().metadata(measured).fingerprint().hasLaterAgent())) {
             lines.add("Code that a later agent adds by retransforming classes is not counted.");
         }
         return lines;

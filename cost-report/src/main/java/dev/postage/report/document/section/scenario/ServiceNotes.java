@@ -15,7 +15,7 @@ public final class ServiceNotes {
     private ServiceNotes() {}
 
     public static List<String> of(Result report, Measured row) {
-        Optional<String> service = report.rows().condition(row, ServiceRow.SERVICE_ENTRY);
+        Optional<String> service = report.rows().metadata(row).serviceRow().map(ServiceRow::service);
         if (service.isEmpty()) {
             return List.of();
         }
@@ -25,7 +25,9 @@ public final class ServiceNotes {
 
     private static Optional<String> withoutRows(Result report, Measured whole) {
         return report.rows()
-                .condition(whole, ServiceRow.CONSUMERS_ENTRY)
+                .metadata(whole)
+                .observations()
+                .consumers()
                 .map(methods ->
                         "no endpoint or listener was recognised, so this is the cost of the whole service for each {n}. "
                                 + advice(methods));
@@ -37,7 +39,8 @@ public final class ServiceNotes {
         if (whole.isEmpty()) {
             return Optional.empty();
         }
-        Optional<String> consumers = report.rows().condition(row, ServiceRow.CONSUMERS_ENTRY);
+        Optional<List<String>> consumers =
+                report.rows().metadata(row).observations().consumers();
         long all = instructions(whole.get());
         long inRows = Math.max(0, all - instructions(row));
         boolean sliver = inRows < all / DOMINANT_BACKGROUND_FACTOR;
@@ -59,11 +62,11 @@ public final class ServiceNotes {
         return row.steady().of(Metric.INSTRUCTIONS).difference();
     }
 
-    private static String advice(String methods) {
-        if (methods.isEmpty()) {
+    private static String advice(List<String> names) {
+        if (names.isEmpty()) {
             return "For a row with tighter limits, name a method that handles one message with --delivery.";
         }
-        List<String> names = List.of(methods.split(" ", -1));
+
         return String.join(" and ", names) + " ran once per message. For a row with tighter limits, add --delivery '"
                 + names.getFirst() + "'.";
     }

@@ -12,12 +12,10 @@ import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.result.Result;
 import dev.postage.report.result.TestSuite;
 import dev.postage.report.result.TestSuite.Test;
-import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Unit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** The sections for a suite of tests and listeners. A suite may have thousands, so each gets table rows and no section. */
 public final class SuiteSections {
@@ -132,7 +130,7 @@ public final class SuiteSections {
             notes.add(
                     "Methods that the JIT may replace with intrinsics are not counted, nor is anything that they call.");
         }
-        new Fingerprint(new TreeMap<>(suite.conditions()))
+        suite.fingerprint()
                 .otherAgents()
                 .ifPresent(agents -> notes.add("The counts include code that other agents add: " + agents + "."));
         return notes;

@@ -10,7 +10,7 @@ public final class ServiceRows {
     private ServiceRows() {}
 
     public static boolean isWhole(Result report, Measured row) {
-        return report.rows().condition(row, ServiceRow.SERVICE_ENTRY).equals(Optional.of(row.name()));
+        return service(report, row).equals(Optional.of(row.name()));
     }
 
     /** Whether it is a whole service that also has rows for its parts. */
@@ -24,8 +24,7 @@ public final class ServiceRows {
 
     /** Whether it is a service's background, or the whole service. */
     public static boolean hasBackground(Result report, Measured row) {
-        return report.rows()
-                .condition(row, ServiceRow.SERVICE_ENTRY)
+        return service(report, row)
                 .filter(service ->
                         row.name().equals(service) || row.name().equals(service + " " + ServiceRow.BACKGROUND))
                 .isPresent();
@@ -33,9 +32,12 @@ public final class ServiceRows {
 
     /** The result of the whole service, if this one is a part of it. */
     public static Optional<Measured> wholeOf(Result report, Measured row) {
-        return report.rows()
-                .condition(row, ServiceRow.SERVICE_ENTRY)
+        return service(report, row)
                 .filter(service -> !service.equals(row.name()))
                 .flatMap(report::measured);
+    }
+
+    private static Optional<String> service(Result report, Measured row) {
+        return report.rows().metadata(row).serviceRow().map(ServiceRow::service);
     }
 }
