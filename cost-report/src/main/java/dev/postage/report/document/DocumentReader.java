@@ -31,6 +31,7 @@ final class DocumentReader {
                                     ? "use the version of Postage that wrote the file, or a newer one"
                                     : "write the file again with --json"));
         }
+        LegacySentences.convert(root);
         if (!root.has(TestSuite.TESTS)) {
             return bind(root, ReportDocument.class);
         }

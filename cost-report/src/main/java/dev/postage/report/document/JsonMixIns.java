@@ -31,8 +31,10 @@ import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.RunCosts;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.result.AtLeast;
+import dev.postage.report.result.Note;
 import dev.postage.report.result.OmittedIfEmpty;
 import dev.postage.report.result.Result;
+import dev.postage.report.result.TestSuite;
 import dev.postage.report.result.UnwrappedMethod;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
@@ -103,6 +105,7 @@ final class JsonMixIns {
             Map.entry(Origin.ConfigurationLine.class, LineShape.class),
             Map.entry(Obstacle.class, ObstacleShape.class),
             Map.entry(Obstacle.OtherFingerprint.class, EntriesShape.class),
+            Map.entry(Obstacle.UnmeasuredMetric.class, UnmeasuredShape.class),
             Map.entry(Obstacle.LowerCoverage.class, LowerShape.class),
             Map.entry(Fingerprint.Difference.class, DifferenceShape.class),
             Map.entry(Measure.class, Labelled.class),
@@ -115,6 +118,9 @@ final class JsonMixIns {
             Map.entry(LargeGrowth.Site.class, SiteShape.class),
             Map.entry(LargeGrowth.Part.class, KebabCase.class),
             Map.entry(Waiver.Granted.class, WaiverShape.class),
+            Map.entry(TestSuite.Check.class, TestCheckShape.class),
+            Map.entry(Waiver.class, KebabCase.class),
+            Map.entry(Note.Topic.class, KebabCase.class),
             Map.entry(Unchecked.class, KebabCase.class),
             Map.entry(MethodGap.class, KebabCase.class),
             Map.entry(Lack.class, KebabCase.class),
@@ -159,10 +165,14 @@ final class JsonMixIns {
         String key();
     }
 
-    @JsonDeserialize(converter = StoredWaivers.class)
-    private interface WaiverShape {
-        @JsonValue
-        String sentence();
+    private record WaiverShape(
+            @JsonProperty("waiverReason") Waiver reason,
+            @JsonProperty("waiver") String sentence) {}
+
+    private interface TestCheckShape {
+        @JsonUnwrapped
+        @JsonDeserialize(using = WaiverDeserializer.class)
+        Optional<Waiver.Granted> waiver();
     }
 
     @JsonSerialize(converter = ToDocument.class)
@@ -294,7 +304,10 @@ final class JsonMixIns {
             @JsonProperty("baseline") Optional<Amount> before,
             Optional<Allowance> allowed,
             LimitCheck.Outcome outcome,
+
+            @JsonUnwrapped @JsonDeserialize(using = WaiverDeserializer.class)
             Optional<Waiver.Granted> waiver,
+
             Optional<LimitCheck.Classes> classes) {}
 
     private record AcceptanceShape(
@@ -346,6 +359,12 @@ final class JsonMixIns {
             @JsonProperty("threads") SortedMap<String, Counts> pools,
             @AtLeast(1) long messages,
             List<String> delivering) {}
+
+    private record UnmeasuredShape(
+            String metric,
+            boolean inBaseline,
+            Optional<String> reason,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) boolean lacksSizes) {}
 
     private record LowerShape(@JsonProperty("of") Obstacle.LowerCoverage.Kind kind, long before, long now) {}
 

@@ -160,10 +160,20 @@ public record ChangedMethod(
      * One line, with the sums of the calls that it made in the first of the method's costs.
      *
      * @param description the call that matters most; empty if it made none
+     * @param prints whether that call prints to the console, or only makes a text for that
      * @param runs how often it made that call
      */
     public record Line(
-            @AtLeast(1) int line, boolean changed, String description, long runs, long instructions, long objects) {}
+            @AtLeast(1) int line,
+            boolean changed,
+            String description,
+
+            @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean prints,
+
+            long runs,
+            long instructions,
+            long objects) {}
 
     /** Advice on a line, in two sentences. */
     public record Remedy(String rule, int line, String problem, String remedy) {}

@@ -75,7 +75,8 @@ final class ComparabilityCheck {
             return Optional.of(UnmeasuredMetric.of(metric, cost.uncountedMetrics()));
         }
         if (ComplexityLimits.lacksSizes(limit, cost)) {
-            return Optional.of(new UnmeasuredMetric(metric.label(), false, Optional.of(ComplexityLimits.NEEDS_SIZES)));
+            return Optional.of(new UnmeasuredMetric(
+                    metric.label(), false, Optional.of(ComplexityLimits.NEEDS_SIZES), /* lacksSizes= */ true));
         }
         return recorded.filter(before ->
                         limit.needsBaseline() && !before.figures().metrics().contains(metric))

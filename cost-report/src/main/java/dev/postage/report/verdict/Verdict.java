@@ -218,8 +218,14 @@ public sealed interface Verdict {
          * @param metric the metric's label
          * @param inBaseline true if the baseline lacks it, false if this measurement does
          * @param reason why this measurement lacks it, as sentences; empty if that is unknown or the baseline lacks it
+         * @param lacksSizes whether the metric was counted, but not at the sizes that a limit on complexity needs
          */
-        record UnmeasuredMetric(String metric, boolean inBaseline, Optional<String> reason) implements Obstacle {
+        record UnmeasuredMetric(String metric, boolean inBaseline, Optional<String> reason, boolean lacksSizes)
+                implements Obstacle {
+
+            public UnmeasuredMetric(String metric, boolean inBaseline, Optional<String> reason) {
+                this(metric, inBaseline, reason, false);
+            }
 
             /** A metric that this measurement lacks, given the reasons by label. */
             public static UnmeasuredMetric of(MetricId metric, Map<String, String> reasons) {

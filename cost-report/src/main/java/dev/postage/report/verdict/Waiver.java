@@ -3,7 +3,7 @@ package dev.postage.report.verdict;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.Optional;
 
-/** Why a limit holds although the cost exceeds it. The JSON has the sentences, so a reworded one needs a migration. */
+/** Why a limit holds although the cost exceeds it. The JSON has the names of these constants. */
 public enum Waiver {
     SMALL("only a strict gate fails on such growth"),
     PASSED_RERUN("it kept its limit when it ran again"),
@@ -29,7 +29,7 @@ public enum Waiver {
     CHANCE("The default limit on {} is waived, because it is exceeded by less than the count varies."),
     TIMERS("The default limit is waived, because timers can explain the growth."),
     BETTER_COMPLEXITY("A little more cost at these sizes is accepted, because {}."),
-    /** A reason in stored JSON that no rule gives any more. Its detail is the whole sentence. */
+    /** A reason in stored JSON that no rule gives any more.  */
     RETIRED("{}");
 
     /** Stands for the detail in a sentence. */
@@ -44,14 +44,9 @@ public enum Waiver {
     /**
      * A waiver as one check got it.
      *
-     * @param detail such as the commit that accepts a cost; empty if the sentence has no place for it
+     * @param sentence a clause or a whole sentence, depending on the reason
      */
-    public record Granted(Waiver reason, String detail) {
-        /** A clause or a whole sentence, depending on the reason. */
-        public String sentence() {
-            return reason.template.replace(DETAIL, detail);
-        }
-    }
+    public record Granted(Waiver reason, String sentence) {}
 
     /** Its sentence, which may contain {@link #DETAIL}. */
     public String template() {
@@ -65,7 +60,7 @@ public enum Waiver {
 
     /** The same with a detail, which only counts if the sentence has a place for it. */
     public LimitCheck applyTo(LimitCheck check, String detail) {
-        Granted granted = new Granted(this, template.contains(DETAIL) ? detail : "");
+        Granted granted = new Granted(this, template.replace(DETAIL, detail));
         return new LimitCheck(
                 check.limit(),
                 check.actual(),

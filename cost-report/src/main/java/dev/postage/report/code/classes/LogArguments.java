@@ -18,8 +18,6 @@ import org.objectweb.asm.tree.MethodNode;
 
 /** Finds the calls whose results go to a logger or the console, and nowhere else. */
 public final class LogArguments {
-    /** Begins the description of a line that prints. */
-    public static final String PRINTS = "prints to System.";
 
     private static final String TEXT =
             "concat|java.*(StringBuilder#.*|String#(valueOf|format.*)|PrintStream#.*)|.*#printStackTrace";
@@ -57,7 +55,7 @@ public final class LogArguments {
         return methods.stream()
                 .flatMap(method -> streamsOf(call, method))
                 .findFirst()
-                .map(stream -> PRINTS + stream);
+                .map(stream -> "prints to System." + stream);
     }
 
     /** The fields of {@code System} to whose streams a call prints, or for which alone it computes a text. */

@@ -151,11 +151,12 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
                 .map(sites::get)
                 .reduce(Counts.ZERO, Counts::plus);
         Optional<SourceSite> call = telling(sites, line -> line == number);
+        Optional<String> printing = call.flatMap(site -> LogArguments.describePrinting(site, () -> code));
         return new ChangedMethod.Line(
                 number,
                 changed,
-                call.map(site -> LogArguments.describePrinting(site, () -> code).orElse(Actions.describeCall(site)))
-                        .orElse(""),
+                printing.or(() -> call.map(Actions::describeCall)).orElse(""),
+                printing.isPresent(),
                 call.map(site -> sites.get(site).extra(MethodCost.ENTRIES)).orElse(0L),
                 sum.instructions(),
                 sum.blocks());

@@ -115,7 +115,7 @@ public final class IncomparabilityFormatter {
     private static String unmeasured(Obstacle.UnmeasuredMetric unmeasured, String baseline) {
         String label = unmeasured.metric();
         Optional<MetricId> metric = MetricId.parse(label);
-        if (unmeasured.reason().equals(Optional.of(ComplexityLimits.NEEDS_SIZES))) {
+        if (unmeasured.lacksSizes()) {
             String name = metric.map(MetricId::displayName).orElse(label);
             return "The limit on " + name + " cannot be checked. " + ComplexityLimits.NEEDS_SIZES;
         }

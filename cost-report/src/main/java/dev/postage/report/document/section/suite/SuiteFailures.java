@@ -1,7 +1,6 @@
 package dev.postage.report.document.section.suite;
 
 import dev.postage.report.code.changes.CodeChange;
-import dev.postage.report.code.classes.LogArguments;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.layout.Block;
@@ -232,8 +231,7 @@ public final class SuiteFailures {
         return report.findings(ChangedMethod.class).stream()
                 .filter(method -> method.cause().equals(cause.family()))
                 .flatMap(method -> method.lines().stream())
-                .filter(line -> cause.line().equals(Optional.of(line.line()))
-                        && line.description().startsWith(LogArguments.PRINTS))
+                .filter(line -> cause.line().equals(Optional.of(line.line())) && line.prints())
                 .map(line -> ". That line " + line.description())
                 .findFirst()
                 .orElse("");

@@ -1,0 +1,55 @@
+package dev.postage.report.document;
+
+import dev.postage.report.result.QueryFinding;
+import dev.postage.report.verdict.Waiver;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Recovers the facts that the JSON of earlier releases only has as sentences. Today's JSON has a property for each. */
+final class LegacySentences {
+    private static final Pattern CALL = Pattern.compile("(?s)calls (.*?)(, which runs .*)?");
+
+    private LegacySentences() {}
+
+    /** Adds the properties that such a file lacks. */
+    static void convert(JsonNode root) {
+        for (JsonNode parent : root.findParents("waiver")) {
+            if (parent instanceof ObjectNode check && check.has("outcome") && !check.has("waiverReason")) {
+                check.set(
+                        "waiverReason",
+                        DocumentMapper.JSON.valueToTree(
+                                reasonOf(check.path("waiver").asString(""))));
+            }
+        }
+        for (JsonNode parent : root.findParents("inBaseline")) {
+            if (parent instanceof ObjectNode obstacle && obstacle.has("reason") && !obstacle.has("lacksSizes")) {
+                obstacle.put(
+                        "lacksSizes",
+                        obstacle.path("reason").asString("").startsWith("A limit on complexity needs the cost"));
+            }
+        }
+    }
+
+    /** A sentence that has been reworded since is still shown, but decides nothing. */
+    private static Waiver reasonOf(String sentence) {
+        for (Waiver reason : Waiver.values()) {
+            if (sentence.matches(Pattern.quote(reason.template()).replace(Waiver.DETAIL, "\\E(?s:.*)\\Q"))) {
+                return reason;
+            }
+        }
+        return Waiver.RETIRED;
+    }
+
+    /** The callee was only named in the description of its line. */
+    static QueryFinding withCallee(QueryFinding query) {
+        Matcher call = CALL.matcher(query.waste().payer().description());
+        if (query.callee().isPresent() || !call.matches()) {
+            return query;
+        }
+        Optional<String> callee = Optional.of(call.group(1));
+        return new QueryFinding(query.waste(), callee, query.cause(), query.fails(), query.acceptance());
+    }
+}

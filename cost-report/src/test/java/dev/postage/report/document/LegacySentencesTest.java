@@ -1,0 +1,96 @@
+package dev.postage.report.document;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.result.Differences;
+import dev.postage.report.result.Note;
+import dev.postage.report.verdict.ComplexityLimits;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Verdict.Obstacle;
+import dev.postage.report.verdict.Waiver;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
+
+final class LegacySentencesTest {
+    private static final LimitCheck BROKEN = new LimitCheck(
+            Limit.defaultsFor(List.of(Metric.INSTRUCTIONS)).getFirst(),
+            new Amount(2, 1),
+            Optional.of(new Amount(1, 1)),
+            Optional.empty(),
+            LimitCheck.Outcome.BROKEN);
+
+    @ParameterizedTest
+    @EnumSource
+    void eachWaiverIsReadWithOrWithoutItsReason(Waiver reason) {
+        LimitCheck check = reason.applyTo(BROKEN, "calls:a.B#c");
+        ObjectNode json = tree(check);
+
+        assertThat(json.get("waiver").asString())
+                .isEqualTo(check.waiver().orElseThrow().sentence());
+        assertThat(read(json, LimitCheck.class)).isEqualTo(check);
+        assertThat(read(json.without("waiverReason"), LimitCheck.class)).isEqualTo(check);
+    }
+
+    @Test
+    void aCheckWithoutAWaiverHasNeitherProperty() {
+        assertThat(tree(BROKEN).propertyNames()).doesNotContain("waiver", "waiverReason");
+        assertThat(read(tree(BROKEN), LimitCheck.class)).isEqualTo(BROKEN);
+    }
+
+    @Test
+    void theStoredReasonDecidesWhateverTheSentenceSays() {
+        ObjectNode json = tree(Waiver.SAME_CODE.applyTo(BROKEN)).put("waiver", "the test itself has changed");
+
+        assertThat(json.get("waiverReason").asString()).isEqualTo("same-code");
+        assertThat(read(json, LimitCheck.class).isWaivedBy(Waiver.SAME_CODE)).isTrue();
+    }
+
+    @Test
+    void aReasonThatNoRuleGivesKeepsItsSentence() {
+        String sentence = "the changed code that it ran allocates nothing and calls nothing";
+
+        assertThat(read(tree(BROKEN).put("waiver", sentence), LimitCheck.class).waiver())
+                .hasValue(new Waiver.Granted(Waiver.RETIRED, sentence));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void missingSizesAreReadWithOrWithoutTheirProperty(boolean lacksSizes) {
+        String reason = lacksSizes ? ComplexityLimits.NEEDS_SIZES : "No driver was loaded.";
+        Obstacle obstacle = new Obstacle.UnmeasuredMetric("sql.rows", false, Optional.of(reason), lacksSizes);
+
+        assertThat(read(tree(obstacle), Obstacle.class)).isEqualTo(obstacle);
+        assertThat(read(tree(obstacle).without("lacksSizes"), Obstacle.class)).isEqualTo(obstacle);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aNoteHasItsStoredTopicOrNone(Note.Topic topic) {
+        List<Note> notes = List.of(Note.warning("First."), new Note(topic, "Any words.", true));
+        ObjectNode json =
+                tree(StoredDifferences.of(new Differences(List.of(), notes, List.of(), List.of(), Optional.empty())));
+
+        assertThat(read(json, StoredDifferences.class).decoded().notes()).isEqualTo(notes);
+        assertThat(read(json.without("noteTopics"), StoredDifferences.class)
+                        .decoded()
+                        .notes())
+                .containsExactly(Note.warning("First."), Note.background("Any words."));
+    }
+
+    private static ObjectNode tree(Object value) {
+        return (ObjectNode) DocumentMapper.JSON.readTree(DocumentMapper.JSON.writeValueAsString(value));
+    }
+
+    private static <T> T read(ObjectNode json, Class<T> type) {
+        LegacySentences.convert(json);
+        return DocumentMapper.JSON.treeToValue(json, type);
+    }
+}
