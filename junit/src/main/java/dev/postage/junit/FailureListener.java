@@ -10,12 +10,13 @@ import org.junit.platform.launcher.TestIdentifier;
 
 /** Watches the messages in the measured JVM, and explains the first thing that went wrong. Not thread-safe. */
 final class FailureListener implements TestExecutionListener {
-    // The test JVM looks for these two in the answer, to decide whether another attempt can help.
-    /** Part of the explanation if no message passed. */
-    static final String NONE_PASSED = "in the JVM that measures it, before any message had passed";
+    /** The exit code if no message passed. {@code postage test-method} passes this and the next on to the test JVM. */
+    static final int NONE_PASSED = 10;
 
-    /** The explanation if no invocation matched the {@link InvocationSelector}. */
-    static final String NO_SUCH_ARGUMENTS = "the JVM that measures the test was given other arguments for it";
+    /** The exit code if no invocation matched the {@link InvocationSelector}. */
+    static final int NO_SUCH_ARGUMENTS = 11;
+
+    private static final int FAILED = 1;
 
     /** The command repeats the line that starts with this as the reason for the failure. */
     private static final String PREFIX = "postage test: ";
@@ -28,6 +29,7 @@ final class FailureListener implements TestExecutionListener {
 
     private final long messages;
     private final List<String> failure = new ArrayList<>();
+    private int exitCode;
     private long passed;
     private boolean skippedOthers;
 
@@ -40,7 +42,7 @@ final class FailureListener implements TestExecutionListener {
         if (MessageLoop.NOT_SELECTED.equals(reason)) {
             skippedOthers = true;
         } else if (test.isContainer() || passed > 0) {
-            stop("the test was skipped " + when(), List.of(oneLine(String.valueOf(reason))));
+            stop(codeOfMessage(), "the test was skipped " + when(), List.of(oneLine(String.valueOf(reason))));
         }
     }
 
@@ -56,12 +58,13 @@ final class FailureListener implements TestExecutionListener {
         if (!test.isTest()) {
             // setting up or tearing down for other arguments does not matter once all messages have passed
             if (passed < messages) {
-                stop("the test's setup " + verb + when() + ": " + summary, trace);
+                stop(codeOfMessage(), "the test's setup " + verb + when() + ": " + summary, trace);
             }
         } else if (passed == 0) {
-            stop("the test " + verb + when() + ": " + summary, trace);
+            stop(codeOfMessage(), "the test " + verb + when() + ": " + summary, trace);
         } else {
             stop(
+                    codeOfMessage(),
                     "the test " + verb + when() + ": " + summary
                             + ". It runs once for each message, so reset in @BeforeEach what it changes",
                     trace);
@@ -69,24 +72,36 @@ final class FailureListener implements TestExecutionListener {
     }
 
     void launcherFailed(Throwable cause) {
-        stop("JUnit could not run the test in the JVM that measures it: " + summary(cause), trace(cause));
+        stop(FAILED, "JUnit could not run the test in the JVM that measures it: " + summary(cause), trace(cause));
     }
 
     /** Lines for the user, the last of which sums them up; empty if every message passed. */
     List<String> failure() {
-        if (failure.isEmpty() && passed != messages) {
+        if (passed == 0 && skippedOthers) {
+            stop(NO_SUCH_ARGUMENTS, "the JVM that measures the test was given other arguments for it", List.of());
+        } else if (passed != messages) {
             stop(
-                    passed == 0 && skippedOthers
-                            ? NO_SUCH_ARGUMENTS
-                            : "JUnit ran the test " + passed + " times instead of " + messages
-                                    + " in the JVM that measures it. Look for an extension that skips or repeats tests",
+                    FAILED,
+                    "JUnit ran the test " + passed + " times instead of " + messages
+                            + " in the JVM that measures it. Look for an extension that skips or repeats tests",
                     List.of());
         }
         return failure;
     }
 
+    /** The exit code for what {@link #failure} has returned. */
+    int exitCode() {
+        return exitCode;
+    }
+
+    private int codeOfMessage() {
+        return passed == 0 ? NONE_PASSED : FAILED;
+    }
+
     private String when() {
-        return passed == 0 ? NONE_PASSED : "at message " + (passed + 1) + " of " + messages;
+        return passed == 0
+                ? "in the JVM that measures it, before any message had passed"
+                : "at message " + (passed + 1) + " of " + messages;
     }
 
     /**
@@ -95,11 +110,12 @@ final class FailureListener implements TestExecutionListener {
      * @param explanation reaches published reports, so it must quote nothing from the test
      * @param details are only printed
      */
-    private void stop(String explanation, List<String> details) {
+    private void stop(int code, String explanation, List<String> details) {
         if (!failure.isEmpty()) {
             return;
         }
         System.setProperty(MeasuredTest.STOP, "true");
+        exitCode = code;
         failure.addAll(details);
         failure.add(PREFIX + explanation);
     }

@@ -45,7 +45,7 @@ public final class MeasuredTest {
     private MeasuredTest() {}
 
     /**
-     * Runs a test, and exits with 0 if every message passed and with 1 otherwise.
+     * Runs a test, and exits with 0 if every message passed, or else with a code of {@link FailureListener}.
      *
      * @param arguments the test, as JUnit's unique ID or as a method such as {@code com.example.OrderTest#order(int)}; the number
      *     of messages; the size of a message, if the test has sizes; and a file of system properties
@@ -68,10 +68,9 @@ public final class MeasuredTest {
         } catch (RuntimeException | Error e) {
             outcome.launcherFailed(e);
         }
-        List<String> failure = outcome.failure();
-        failure.forEach(out::println);
+        outcome.failure().forEach(out::println);
         // threads that the test has left behind must not keep the JVM alive
-        System.exit(failure.isEmpty() ? 0 : 1);
+        System.exit(outcome.exitCode());
     }
 
     static LauncherDiscoveryRequest request(String test) {

@@ -112,11 +112,11 @@ final class Measurement {
     /** Tries each way of finding the test's arguments in the measured JVM. */
     private Answer ofSelectedArguments() throws IOException, InterruptedException {
         Answer answer = attempt(List.of());
-        if (answer.failedWith(FailureListener.NO_SUCH_ARGUMENTS)) {
+        if (answer.exitCode() == FailureListener.NO_SUCH_ARGUMENTS) {
             match = Match.LABEL;
             answer = attempt(List.of());
         }
-        if (answer.failedWith(FailureListener.NO_SUCH_ARGUMENTS)) {
+        if (answer.exitCode() == FailureListener.NO_SUCH_ARGUMENTS) {
             Optional<Path> abandoned = resultFile(".json");
             if (abandoned.isPresent()) {
                 Files.deleteIfExists(abandoned.get());
@@ -130,11 +130,11 @@ final class Measurement {
 
     /** A test that passed here and cannot pass there may depend on this JVM's assertions or locale. */
     private Answer withFallbacks(Answer first) throws IOException, InterruptedException {
-        if (first.failedWith(FailureListener.NONE_PASSED)) {
+        if (first.exitCode() == FailureListener.NONE_PASSED) {
             for (List<String> settings :
                     LauncherSettings.fallbacks(context.getRequiredTestClass(), TestCommandLine.jvmOptions())) {
                 Answer answer = attempt(settings);
-                if (!answer.failedWith(FailureListener.NONE_PASSED)) {
+                if (answer.exitCode() != FailureListener.NONE_PASSED) {
                     return answer;
                 }
             }

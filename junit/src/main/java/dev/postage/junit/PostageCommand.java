@@ -11,12 +11,7 @@ final class PostageCommand {
     private final Properties request = new Properties();
 
     /** What the command printed, and its exit code. */
-    record Answer(int exitCode, String text) {
-        /** The text is wrapped, so a line may end anywhere in the explanation. */
-        boolean failedWith(String explanation) {
-            return exitCode != 0 && text.replaceAll("\\s+", " ").contains(explanation);
-        }
-    }
+    record Answer(int exitCode, String text) {}
 
     PostageCommand() {
         with("directory", Path.of("").toAbsolutePath());

@@ -15,7 +15,9 @@ import dev.postage.report.document.text.UntestedJdk;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.result.Result;
+import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Verdict;
 import java.io.BufferedReader;
@@ -132,7 +134,17 @@ final class TestMethodCommand implements Callable<Integer> {
                 .ifPresent(console.out()::println);
         UntestedJdk.notes(document).stream().filter(printedWarnings::add).forEach(console.out()::println);
         console.out().print(annotations.of(document));
-        return document.exitCode();
+        return exitCode(result);
+    }
+
+    /** Tells the test JVM if another attempt may help. */
+    private static int exitCode(TestCheck.CheckedTest test) {
+        int usual = test.document().exitCode();
+        return switch (test.outcome().map(TestOutcome::result).orElse(null)) {
+            case Failed failed -> ScenarioPlan.TEST_EXIT_CODES.getOrDefault(failed.kind(), usual);
+            case Judged _ -> usual;
+            case null -> usual;
+        };
     }
 
     private void printBaselineNotes(TestOutcome outcome, boolean passed, Path project) {

@@ -83,7 +83,7 @@ public record ScenarioLauncher(Optional<Messaging> messaging, Duration limit, Cl
         List<String> lastLines = result.lastLines();
         FailureKind kind = result.timedOut() ? FailureKind.TIME_LIMIT : FailureReason.kind(lastLines);
         if (plan.isTest()) {
-            throw new LaunchException(kind, testFailure(result) + hints, lastLines);
+            throw new LaunchException(testFailureKind(result).orElse(kind), testFailure(result) + hints, lastLines);
         }
         String advice = MainClassHint.of(plan.program().classPath(), lastLines)
                 .or(() -> HeapCap.hint(result.command().words(), lastLines))
@@ -95,6 +95,14 @@ public record ScenarioLauncher(Optional<Messaging> messaging, Duration limit, Cl
     public static String describe(ScenarioPlan plan, long deliveries) {
         return "'" + plan.name() + "' with " + deliveries + (deliveries == 1 ? " delivery" : " deliveries")
                 + (plan.sizes().isEmpty() ? "" : " of size " + plan.sizes().largest());
+    }
+
+    private static Optional<FailureKind> testFailureKind(ProcessResult result) {
+        return ScenarioPlan.TEST_EXIT_CODES.entrySet().stream()
+                .filter(code -> !result.timedOut()
+                        && code.getValue().equals(result.exitCode().orElseThrow()))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     private String testFailure(ProcessResult result) {

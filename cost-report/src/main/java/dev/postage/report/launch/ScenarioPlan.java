@@ -1,6 +1,7 @@
 package dev.postage.report.launch;
 
 import dev.postage.report.code.classpath.OwnPackages;
+import dev.postage.report.runs.FailureKind;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.ThreadFilter;
@@ -38,6 +39,10 @@ public record ScenarioPlan(
 
     /** Starts the line in which the measured JVM of a test with {@code @MessageCost} explains why it failed. */
     public static final String TEST_FAILURE = "postage test: ";
+
+    /** The exit codes of a test's JVM for the failures after which {@code @MessageCost} makes another attempt. */
+    public static final Map<FailureKind, Integer> TEST_EXIT_CODES =
+            Map.of(FailureKind.TEST_NEVER_PASSED, 10, FailureKind.TEST_ARGUMENTS_DIFFER, 11);
 
     /** Runs a test with {@code @MessageCost}. Its last argument is a file with the system properties of the test JVM. */
     static final String TEST_MAIN_CLASS = "dev.postage.junit.MeasuredTest";

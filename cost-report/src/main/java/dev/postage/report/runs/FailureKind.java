@@ -10,6 +10,10 @@ public enum FailureKind {
     WRONG_DELIVERIES,
     /** A benchmark spins while it waits for another thread. */
     SPINNING,
+    /** A test with {@code @MessageCost} failed before any message had passed. */
+    TEST_NEVER_PASSED,
+    /** Such a test was not given the requested arguments in the measured JVM. */
+    TEST_ARGUMENTS_DIFFER,
     /** Any other reason. */
     OTHER
 }
