@@ -17,11 +17,6 @@
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- the layer test logs through it -->
     <dependency>
       <groupId>org.slf4j</groupId>

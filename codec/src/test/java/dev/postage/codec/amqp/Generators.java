@@ -8,16 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
 
 /** Values and messages of any shape. */
 final class Generators {
     private Generators() {}
 
-    /** Values come from a number, so that a failure names the number and nothing is shrunk for minutes. */
-    static Arbitrary<Object> values() {
-        return Arbitraries.longs().map(seed -> value(new Random(seed), 4));
+    /** A value that is nested up to four levels deep. */
+    static Object value(Random choice) {
+        return value(choice, 4);
     }
 
     private static Object value(Random choice, int levels) {
@@ -82,16 +80,13 @@ final class Generators {
         return octets;
     }
 
-    /** Messages with any of the sections, in any of the encodings peers choose. */
-    static Arbitrary<byte[]> messages() {
-        return Arbitraries.longs().map(seed -> {
-            Random choice = new Random(seed);
-            List<Object> entries = new ArrayList<>();
-            for (int i = choice.nextInt(5); i > 0; i--) {
-                entries.add(simple(choice));
-            }
-            return message(choice.nextInt(64), entries, value(choice, 3), choice);
-        });
+    /** A message with any of the sections, in any of the encodings peers choose. */
+    static byte[] message(Random choice) {
+        List<Object> entries = new ArrayList<>();
+        for (int i = choice.nextInt(5); i > 0; i--) {
+            entries.add(simple(choice));
+        }
+        return message(choice.nextInt(64), entries, value(choice, 3), choice);
     }
 
     private static byte[] message(int sections, List<Object> entries, Object body, Random choice) {

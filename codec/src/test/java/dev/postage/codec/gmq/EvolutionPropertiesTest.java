@@ -1,5 +1,6 @@
 package dev.postage.codec.gmq;
 
+import static dev.postage.codec.Seeded.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.codec.gmq.frame.Composer;
@@ -12,26 +13,23 @@ import dev.postage.codec.gmq.idl.Schema;
 import dev.postage.codec.json.JsonReader;
 import java.io.ByteArrayInputStream;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Random schemas in three versions: any version reads what any version wrote. */
 class EvolutionPropertiesTest {
-    @Property(tries = 400, shrinking = ShrinkingMode.OFF)
-    void anyVersionReadsAnyVersion(@ForAll long seed) throws Exception {
-        roundTrip(seed);
+    @Test
+    void anyVersionReadsAnyVersion() {
+        forAll(400, EvolutionPropertiesTest::roundTrip);
     }
 
     @Tag("by-hand")
-    @Property(tries = 100_000, shrinking = ShrinkingMode.OFF)
-    void anyVersionReadsAnyVersionAHundredThousandTimes(@ForAll long seed) throws Exception {
-        roundTrip(seed);
+    @Test
+    void anyVersionReadsAnyVersionAHundredThousandTimes() {
+        forAll(100_000, EvolutionPropertiesTest::roundTrip);
     }
 
-    private static void roundTrip(long seed) throws Exception {
-        Random random = new Random(seed);
+    private static void roundTrip(Random random) throws Exception {
         RandomSchema schema = new RandomSchema(random.nextLong());
         int writer = random.nextInt(RandomSchema.VERSIONS);
         int reader = random.nextInt(RandomSchema.VERSIONS);
@@ -43,7 +41,8 @@ class EvolutionPropertiesTest {
         GmqType type = schema.schema(reader, false).type("root");
         GmqValue seen = parse(type, bytes, layout, random.nextBoolean());
         assertThat(seen).isEqualTo(schema.seen(value, writer, reader));
-        byte[] legal = NaiveComposer.legal(layout, schema.nodes(value, writer), seed, 2 + random.nextInt(20));
+        byte[] legal =
+                NaiveComposer.legal(layout, schema.nodes(value, writer), random.nextLong(), 2 + random.nextInt(20));
         assertThat(parse(type, legal, layout, random.nextBoolean())).isEqualTo(seen);
 
         passesOn(schema, writer, Math.min(reader, writer), bytes, layout);
@@ -89,22 +88,24 @@ class EvolutionPropertiesTest {
         assertThat(type.parseOnly(parser)).isEqualTo(value);
     }
 
-    @Property(tries = 100, shrinking = ShrinkingMode.OFF)
-    void aNewerVersionExtendsAnOlderOne(@ForAll long seed) throws Exception {
-        RandomSchema schema = new RandomSchema(seed);
-        Schema[] versions = new Schema[RandomSchema.VERSIONS];
-        for (int i = 0; i < versions.length; i++) {
-            versions[i] = Schema.parse("v" + (i + 1) + ".idl", schema.idl(i));
-        }
-        for (int old = 0; old < versions.length; old++) {
-            for (int extended = old; extended < versions.length; extended++) {
-                assertThat(Compatibility.firstBreak(versions[old], versions[extended]))
-                        .isEmpty();
-                boolean same = schema.idl(old).equals(schema.idl(extended));
-                assertThat(Compatibility.firstBreak(versions[extended], versions[old])
-                                .isEmpty())
-                        .isEqualTo(same);
+    @Test
+    void aNewerVersionExtendsAnOlderOne() {
+        forAll(100, random -> {
+            RandomSchema schema = new RandomSchema(random.nextLong());
+            Schema[] versions = new Schema[RandomSchema.VERSIONS];
+            for (int i = 0; i < versions.length; i++) {
+                versions[i] = Schema.parse("v" + (i + 1) + ".idl", schema.idl(i));
             }
-        }
+            for (int old = 0; old < versions.length; old++) {
+                for (int extended = old; extended < versions.length; extended++) {
+                    assertThat(Compatibility.firstBreak(versions[old], versions[extended]))
+                            .isEmpty();
+                    boolean same = schema.idl(old).equals(schema.idl(extended));
+                    assertThat(Compatibility.firstBreak(versions[extended], versions[old])
+                                    .isEmpty())
+                            .isEqualTo(same);
+                }
+            }
+        });
     }
 }

@@ -1,5 +1,7 @@
 package dev.postage.codec.gmq.frame;
 
+import static dev.postage.codec.Seeded.between;
+import static dev.postage.codec.Seeded.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,9 +11,6 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 /** The bare profile: no frames, and texts end with a NUL. */
@@ -26,32 +25,35 @@ class BareProfileTest {
         assertThat(HexFormat.of().formatHex(composer.toByteArray())).isEqualTo("0a" + "686900" + "026161" + "822c");
     }
 
-    @Property(tries = 500)
-    void isReadAsItIsWritten(@ForAll long seed, @ForAll @IntRange(min = 1, max = 60) int members)
-            throws CodecException {
-        List<Node> message = new ArrayList<>(RandomNodes.message(seed, members));
-        message.replaceAll(
-                node -> node instanceof Node.Text text ? Node.text(text.value().replace('\0', 'x')) : node);
-        Composer composer = Composer.bare();
-        if (hasNul(message)) {
-            assertThatThrownBy(() -> NodeComposer.compose(composer, message))
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("the string has a NUL at index ");
-            return;
-        }
-        ByteArrayOutputStream stream = new ByteArrayOutputStream();
-        composer.to(stream);
-        NodeComposer.compose(composer, message);
-        composer.toGrowingArray();
-        NodeComposer.compose(composer, message);
-        assertThat(composer.toByteArray()).isEqualTo(stream.toByteArray());
-        Parser parser = Parser.bare(ParserLimits.DEFAULT);
-        parser.over(stream.toByteArray());
-        assertThat(NodeParser.members(parser, message)).isEqualTo(message);
-        parser.endInput();
-        parser.over(new OneByteAtATime(new ByteArrayInputStream(stream.toByteArray())));
-        assertThat(NodeParser.members(parser, message)).isEqualTo(message);
-        parser.endInput();
+    @Test
+    void isReadAsItIsWritten() {
+        forAll(500, random -> {
+            long seed = random.nextLong();
+            int members = between(random, 1, 60);
+            List<Node> message = new ArrayList<>(RandomNodes.message(seed, members));
+            message.replaceAll(node ->
+                    node instanceof Node.Text text ? Node.text(text.value().replace('\0', 'x')) : node);
+            Composer composer = Composer.bare();
+            if (hasNul(message)) {
+                assertThatThrownBy(() -> NodeComposer.compose(composer, message))
+                        .isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageContaining("the string has a NUL at index ");
+                return;
+            }
+            ByteArrayOutputStream stream = new ByteArrayOutputStream();
+            composer.to(stream);
+            NodeComposer.compose(composer, message);
+            composer.toGrowingArray();
+            NodeComposer.compose(composer, message);
+            assertThat(composer.toByteArray()).isEqualTo(stream.toByteArray());
+            Parser parser = Parser.bare(ParserLimits.DEFAULT);
+            parser.over(stream.toByteArray());
+            assertThat(NodeParser.members(parser, message)).isEqualTo(message);
+            parser.endInput();
+            parser.over(new OneByteAtATime(new ByteArrayInputStream(stream.toByteArray())));
+            assertThat(NodeParser.members(parser, message)).isEqualTo(message);
+            parser.endInput();
+        });
     }
 
     private static boolean hasNul(List<Node> nodes) {

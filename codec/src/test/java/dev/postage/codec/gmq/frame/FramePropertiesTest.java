@@ -1,5 +1,7 @@
 package dev.postage.codec.gmq.frame;
 
+import static dev.postage.codec.Seeded.between;
+import static dev.postage.codec.Seeded.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.codec.bytes.CodecException;
@@ -9,108 +11,128 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.util.ArrayList;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
 
-/** What holds for all messages; the one with a number has so many members or so. */
+/** What holds for all messages. Each random message has roughly the number of members that is drawn for it. */
 class FramePropertiesTest {
-    @Property(tries = 3000)
-    void canonicalBytesAreThoseOfTheNaiveComposer(
-            @ForAll FrameHeaderLayout layout, @ForAll long seed, @ForAll @IntRange(min = 1, max = 60) int members) {
-        List<Node> message = RandomNodes.message(seed, members);
-        assertThat(NodeComposer.compose(layout, message)).isEqualTo(NaiveComposer.canonical(layout, message));
+    @Test
+    void canonicalBytesAreThoseOfTheNaiveComposer() {
+        forAll(3000, random -> {
+            FrameHeaderLayout layout = anyLayout(random);
+            long seed = random.nextLong();
+            int members = between(random, 1, 60);
+            List<Node> message = RandomNodes.message(seed, members);
+            assertThat(NodeComposer.compose(layout, message)).isEqualTo(NaiveComposer.canonical(layout, message));
+        });
     }
 
-    @Property(tries = 1000)
-    void allTargetsGetTheSameBytes(
-            @ForAll FrameHeaderLayout layout, @ForAll long seed, @ForAll @IntRange(min = 1, max = 60) int members) {
-        List<Node> message = RandomNodes.message(seed, members);
-        byte[] expected = NaiveComposer.canonical(layout, message);
-        assertThat(Targets.stream(layout, message)).isEqualTo(expected);
-        assertThat(Targets.channel(layout, message)).isEqualTo(expected);
-        assertThat(Targets.array(layout, message, expected.length)).isEqualTo(expected);
-        assertThat(Targets.buffer(layout, message, ByteBuffer.allocate(expected.length + 5)))
-                .isEqualTo(expected);
-        assertThat(Targets.buffer(layout, message, ByteBuffer.allocateDirect(expected.length + 5)))
-                .isEqualTo(expected);
+    @Test
+    void allTargetsGetTheSameBytes() {
+        forAll(1000, random -> {
+            FrameHeaderLayout layout = anyLayout(random);
+            long seed = random.nextLong();
+            int members = between(random, 1, 60);
+            List<Node> message = RandomNodes.message(seed, members);
+            byte[] expected = NaiveComposer.canonical(layout, message);
+            assertThat(Targets.stream(layout, message)).isEqualTo(expected);
+            assertThat(Targets.channel(layout, message)).isEqualTo(expected);
+            assertThat(Targets.array(layout, message, expected.length)).isEqualTo(expected);
+            assertThat(Targets.buffer(layout, message, ByteBuffer.allocate(expected.length + 5)))
+                    .isEqualTo(expected);
+            assertThat(Targets.buffer(layout, message, ByteBuffer.allocateDirect(expected.length + 5)))
+                    .isEqualTo(expected);
+        });
     }
 
-    @Property(tries = 1000)
-    void chunksHoldEachMessageWhenItIsFinishedWithWhatIsUnknownInIt(
-            @ForAll FrameHeaderLayout layout,
-            @ForAll long seed,
-            @ForAll @IntRange(min = 1, max = 60) int members,
-            @ForAll @IntRange(min = 1, max = 3) int reader)
-            throws CodecException {
-        List<Node> all = withOneBehind(RandomNodes.message(seed, members));
-        byte[] expected = NaiveComposer.canonical(layout, all);
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Composer composer = new Composer(layout);
-        composer.inChunksTo(out);
-        assertThat(NodeComposer.compose(composer, all)).isEqualTo(expected.length);
-        assertThat(out.toByteArray()).isEqualTo(expected);
-        out.reset();
-        assertThat(Forwarder.forward(composer, expected, Node.version(all, reader)))
-                .isEqualTo(expected.length);
-        assertThat(out.toByteArray()).isEqualTo(expected);
+    @Test
+    void chunksHoldEachMessageWhenItIsFinishedWithWhatIsUnknownInIt() {
+        forAll(1000, random -> {
+            FrameHeaderLayout layout = anyLayout(random);
+            long seed = random.nextLong();
+            int members = between(random, 1, 60);
+            int reader = between(random, 1, 3);
+            List<Node> all = withOneBehind(RandomNodes.message(seed, members));
+            byte[] expected = NaiveComposer.canonical(layout, all);
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            Composer composer = new Composer(layout);
+            composer.inChunksTo(out);
+            assertThat(NodeComposer.compose(composer, all)).isEqualTo(expected.length);
+            assertThat(out.toByteArray()).isEqualTo(expected);
+            out.reset();
+            assertThat(Forwarder.forward(composer, expected, Node.version(all, reader)))
+                    .isEqualTo(expected.length);
+            assertThat(out.toByteArray()).isEqualTo(expected);
+        });
     }
 
-    @Property(tries = 3000)
-    void everyVersionReadsEveryOther(
-            @ForAll FrameHeaderLayout layout,
-            @ForAll long seed,
-            @ForAll @IntRange(min = 1, max = 60) int members,
-            @ForAll @IntRange(min = 1, max = 3) int writer,
-            @ForAll @IntRange(min = 1, max = 3) int reader)
-            throws CodecException {
-        List<Node> all = withOneBehind(RandomNodes.message(seed, members));
-        List<Node> written = Node.version(all, writer);
-        byte[] bytes = NodeComposer.compose(layout, written);
-        assertThat(NodeParser.parse(layout, bytes, Node.version(all, reader)))
-                .isEqualTo(Node.version(all, Math.min(writer, reader)));
+    @Test
+    void everyVersionReadsEveryOther() {
+        forAll(3000, random -> {
+            FrameHeaderLayout layout = anyLayout(random);
+            long seed = random.nextLong();
+            int members = between(random, 1, 60);
+            int writer = between(random, 1, 3);
+            int reader = between(random, 1, 3);
+            List<Node> all = withOneBehind(RandomNodes.message(seed, members));
+            List<Node> written = Node.version(all, writer);
+            byte[] bytes = NodeComposer.compose(layout, written);
+            assertThat(NodeParser.parse(layout, bytes, Node.version(all, reader)))
+                    .isEqualTo(Node.version(all, Math.min(writer, reader)));
+        });
     }
 
-    @Property(tries = 3000)
-    void everyLegalFormIsReadAlike(
-            @ForAll FrameHeaderLayout layout,
-            @ForAll long seed,
-            @ForAll @IntRange(min = 1, max = 60) int members,
-            @ForAll @IntRange(min = 2, max = 20) int once,
-            @ForAll @IntRange(min = 1, max = 3) int reader)
-            throws CodecException {
-        List<Node> all = withOneBehind(RandomNodes.message(seed, members));
-        byte[] bytes = NaiveComposer.legal(layout, all, seed, once);
-        assertThat(NodeParser.parse(layout, bytes, Node.version(all, reader))).isEqualTo(Node.version(all, reader));
+    @Test
+    void everyLegalFormIsReadAlike() {
+        forAll(3000, random -> {
+            FrameHeaderLayout layout = anyLayout(random);
+            long seed = random.nextLong();
+            int members = between(random, 1, 60);
+            int once = between(random, 2, 20);
+            int reader = between(random, 1, 3);
+            List<Node> all = withOneBehind(RandomNodes.message(seed, members));
+            byte[] bytes = NaiveComposer.legal(layout, all, seed, once);
+            assertThat(NodeParser.parse(layout, bytes, Node.version(all, reader)))
+                    .isEqualTo(Node.version(all, reader));
+        });
     }
 
-    @Property(tries = 1000)
-    void whatIsUnknownIsKeptAndWrittenAgain(
-            @ForAll FrameHeaderLayout layout,
-            @ForAll long seed,
-            @ForAll @IntRange(min = 1, max = 60) int members,
-            @ForAll @IntRange(min = 1, max = 3) int reader)
-            throws CodecException {
-        List<Node> all = withOneBehind(RandomNodes.message(seed, members));
-        byte[] bytes = NaiveComposer.canonical(layout, all);
-        assertThat(Forwarder.forward(layout, bytes, Node.version(all, reader))).isEqualTo(bytes);
+    @Test
+    void whatIsUnknownIsKeptAndWrittenAgain() {
+        forAll(1000, random -> {
+            FrameHeaderLayout layout = anyLayout(random);
+            long seed = random.nextLong();
+            int members = between(random, 1, 60);
+            int reader = between(random, 1, 3);
+            List<Node> all = withOneBehind(RandomNodes.message(seed, members));
+            byte[] bytes = NaiveComposer.canonical(layout, all);
+            assertThat(Forwarder.forward(layout, bytes, Node.version(all, reader)))
+                    .isEqualTo(bytes);
+        });
     }
 
-    @Property(tries = 1000)
-    void streamsAreReadByteByByte(
-            @ForAll FrameHeaderLayout layout,
-            @ForAll long seed,
-            @ForAll @IntRange(min = 1, max = 40) int members,
-            @ForAll @IntRange(min = 1, max = 3) int reader)
-            throws CodecException {
-        List<Node> all = withOneBehind(RandomNodes.message(seed, members));
-        List<Node> expected = Node.version(all, reader);
-        byte[] bytes = NaiveComposer.legal(layout, all, seed, 8);
-        assertThat(Sources.slowStream(layout, bytes, expected)).isEqualTo(expected);
-        assertThat(Sources.channel(layout, bytes, expected)).isEqualTo(expected);
-        assertThat(Sources.buffer(layout, ByteBuffer.wrap(bytes), expected)).isEqualTo(expected);
-        ByteBuffer direct = ByteBuffer.allocateDirect(bytes.length).put(bytes).flip();
-        assertThat(Sources.buffer(layout, direct, expected)).isEqualTo(expected);
+    @Test
+    void streamsAreReadByteByByte() {
+        forAll(1000, random -> {
+            FrameHeaderLayout layout = anyLayout(random);
+            long seed = random.nextLong();
+            int members = between(random, 1, 40);
+            int reader = between(random, 1, 3);
+            List<Node> all = withOneBehind(RandomNodes.message(seed, members));
+            List<Node> expected = Node.version(all, reader);
+            byte[] bytes = NaiveComposer.legal(layout, all, seed, 8);
+            assertThat(Sources.slowStream(layout, bytes, expected)).isEqualTo(expected);
+            assertThat(Sources.channel(layout, bytes, expected)).isEqualTo(expected);
+            assertThat(Sources.buffer(layout, ByteBuffer.wrap(bytes), expected)).isEqualTo(expected);
+            ByteBuffer direct =
+                    ByteBuffer.allocateDirect(bytes.length).put(bytes).flip();
+            assertThat(Sources.buffer(layout, direct, expected)).isEqualTo(expected);
+        });
+    }
+
+    private static FrameHeaderLayout anyLayout(Random random) {
+        FrameHeaderLayout[] layouts = FrameHeaderLayout.values();
+        return layouts[random.nextInt(layouts.length)];
     }
 
     /** So that all that is skipped has something behind it that must still be read. */
