@@ -1,5 +1,6 @@
 package dev.postage.agent.counts;
 
+import static dev.postage.agent.RandomInput.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -8,93 +9,105 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.EdgeCasesMode;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.lifecycle.AfterProperty;
-import net.jqwik.api.lifecycle.BeforeProperty;
-import net.jqwik.api.statistics.Statistics;
-import net.jqwik.api.statistics.StatisticsReport;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CountsFileTest {
-    private Path file = Path.of("set before each property");
+    private Path file;
 
-    @BeforeProperty
-    void createFile() throws IOException {
-        file = Files.createTempFile("counts", ".postage");
+    @BeforeEach
+    void chooseFile(@TempDir Path folder) {
+        file = folder.resolve("random.counts");
     }
 
-    @AfterProperty
-    void deleteFile() throws IOException {
-        Files.deleteIfExists(file);
+    @Test
+    void readsWhatWasWritten() {
+        Set<Integer> writtenTypes = new HashSet<>();
+        forAll(500, input -> {
+            RawCounts counts = new RandomCounts(input).rawCounts();
+            CountsWriter.write(counts, file);
+
+            // the records of class files would compare their arrays by identity; for the others, equals is much faster
+            assertThat(CountsReader.read(file))
+                    .usingRecursiveComparison()
+                    .withEqualsForType(Snapshot::equals, Snapshot.class)
+                    .withEqualsForType(PointCounts::equals, PointCounts.class)
+                    .withEqualsForType(CodeCounts.Point::equals, CodeCounts.Point.class)
+                    .withEqualsForType(ProductionCounts::equals, ProductionCounts.class)
+                    .withEqualsForType(ServiceCounts::equals, ServiceCounts.class)
+                    .isEqualTo(counts);
+            blocks().forEach(block -> writtenTypes.add(block.type()));
+        });
+
+        assertThat(writtenTypes)
+                .containsAll(IntStream.rangeClosed(1, CountsFormat.LAST_TYPE)
+                        .filter(type -> type != CountsFormat.UNSTAMPED)
+                        .boxed()
+                        .toList());
     }
 
-    @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
-    @StatisticsReport(onFailureOnly = true)
-    void readsWhatWasWritten(@ForAll("rawCounts") RawCounts counts) throws IOException {
-        CountsWriter.write(counts, file);
+    @Test
+    void writesEqualCountsAsEqualOctets() {
+        forAll(50, input -> {
+            RawCounts counts = new RandomCounts(input).rawCounts();
+            CountsWriter.write(counts, file);
+            byte[] first = Files.readAllBytes(file);
+            CountsWriter.write(CountsReader.read(file), file);
 
-        // the records of class files would compare their arrays by identity
-        assertThat(CountsReader.read(file))
-                .usingRecursiveComparison()
-                .withEqualsForType(Snapshot::equals, Snapshot.class)
-                .isEqualTo(counts);
-        blocks().stream().map(Block::type).distinct().forEach(Statistics::collect);
-        Statistics.coverage(seen -> IntStream.rangeClosed(1, CountsFormat.LAST_TYPE)
-                .filter(type -> type != CountsFormat.UNSTAMPED)
-                .forEach(type -> seen.check(type).count(files -> files > 0)));
+            assertThat(Files.readAllBytes(file)).isEqualTo(first);
+        });
     }
 
-    @Property(tries = 50, edgeCases = EdgeCasesMode.NONE)
-    void writesEqualCountsAsEqualOctets(@ForAll("rawCounts") RawCounts counts) throws IOException {
-        CountsWriter.write(counts, file);
-        byte[] first = Files.readAllBytes(file);
-        CountsWriter.write(CountsReader.read(file), file);
+    @Test
+    void refusesOrReadsAnyPayloadOfAnyBlock() {
+        forAll(2000, input -> {
+            int type = input.intBetween(1, CountsFormat.LAST_TYPE);
+            byte[] payload = input.bytes();
+            int[] octets = new int[payload.length];
+            for (int i = 0; i < payload.length; i++) {
+                octets[i] = payload[i] & 0xFF;
+            }
+            FileOctets octetsBefore = type == CountsFormat.SNAPSHOT ? FileOctets.withNames() : new FileOctets();
+            Files.write(
+                    file,
+                    octetsBefore
+                            .raw(type)
+                            .raw(varint(octets.length))
+                            .raw(octets)
+                            .ended());
 
-        assertThat(Files.readAllBytes(file)).isEqualTo(first);
-    }
-
-    @Property(tries = 2000)
-    void refusesOrReadsAnyPayloadOfAnyBlock(@ForAll("blockType") int type, @ForAll byte[] payload) throws IOException {
-        int[] octets = new int[payload.length];
-        for (int i = 0; i < payload.length; i++) {
-            octets[i] = payload[i] & 0xFF;
-        }
-        FileOctets octetsBefore = type == CountsFormat.SNAPSHOT ? FileOctets.withNames() : new FileOctets();
-        Files.write(
-                file,
-                octetsBefore.raw(type).raw(varint(octets.length)).raw(octets).ended());
-
-        // only a snapshot stands after all other blocks, so only it can make a complete file
-        assertReadOrRefusedWithAPosition();
+            // only a snapshot stands after all other blocks, so only it can make a complete file
+            assertReadOrRefusedWithAPosition();
+        });
     }
 
     /** Most blocks are only parsed after those that they refer to, so this damages them in a complete file. */
-    @Property(tries = 100, edgeCases = EdgeCasesMode.NONE)
-    void refusesOrReadsAFileWithAnyBlockDamaged(@ForAll("rawCounts") RawCounts counts, @ForAll Random random)
-            throws IOException {
-        CountsWriter.write(counts, file);
-        List<Block> blocks = blocks();
-        for (int damaged = 0; damaged < blocks.size(); damaged++) {
-            FileOctets octets = new FileOctets();
-            for (int i = 0; i < blocks.size(); i++) {
-                int[] payload = blocks.get(i).payload().stream()
-                        .mapToInt(Integer::intValue)
-                        .toArray();
-                if (i == damaged) {
-                    payload[random.nextInt(payload.length)] = random.nextInt(256);
+    @Test
+    void refusesOrReadsAFileWithAnyBlockDamaged() {
+        forAll(100, input -> {
+            RawCounts counts = new RandomCounts(input).rawCounts();
+            CountsWriter.write(counts, file);
+            List<Block> blocks = blocks();
+            for (int damaged = 0; damaged < blocks.size(); damaged++) {
+                FileOctets octets = new FileOctets();
+                for (int i = 0; i < blocks.size(); i++) {
+                    int[] payload = blocks.get(i).payload().stream()
+                            .mapToInt(Integer::intValue)
+                            .toArray();
+                    if (i == damaged) {
+                        payload[input.index(payload.length)] = input.index(256);
+                    }
+                    octets.raw(blocks.get(i).type()).raw(varint(payload.length)).raw(payload);
                 }
-                octets.raw(blocks.get(i).type()).raw(varint(payload.length)).raw(payload);
+                Files.write(file, octets.ended());
+                assertReadOrRefusedWithAPosition();
             }
-            Files.write(file, octets.ended());
-            assertReadOrRefusedWithAPosition();
-        }
+        });
     }
 
     private void assertReadOrRefusedWithAPosition() throws IOException {
@@ -122,23 +135,16 @@ class CountsFileTest {
         return blocks;
     }
 
-    @Property(tries = 500)
-    void refusesAnyOctetsThatAreNoCountsFile(@ForAll byte[] octets) throws IOException {
-        Files.write(file, octets);
+    @Test
+    void refusesAnyOctetsThatAreNoCountsFile() {
+        forAll(500, input -> {
+            byte[] octets = input.bytes();
+            Files.write(file, octets);
 
-        assertThatExceptionOfType(CountsFormatException.class)
-                .isThrownBy(() -> CountsReader.read(file))
-                .withMessageContaining("not a counts file");
-    }
-
-    @Provide
-    Arbitrary<RawCounts> rawCounts() {
-        return CountsArbitraries.rawCounts();
-    }
-
-    @Provide
-    Arbitrary<Integer> blockType() {
-        return Arbitraries.integers().between(1, CountsFormat.LAST_TYPE);
+            assertThatExceptionOfType(CountsFormatException.class)
+                    .isThrownBy(() -> CountsReader.read(file))
+                    .withMessageContaining("not a counts file");
+        });
     }
 
     private static int[] varint(int value) {

@@ -3,6 +3,7 @@ package dev.postage.agent.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.RawCounts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With {@code seeds=fixed}, a test's random data depends on nothing but its name. */
+/**
+ * With {@code seeds=fixed}, a test's random data depends on nothing but its name.
+ *
+ * <p>JUnit is real, but jqwik is a stand-in, because of its usage terms. The stand-in has what the agent relies on: the
+ * name of the annotation, and an engine of the JUnit Platform that draws a seed before it calls the test method.
+ */
 @Tag("ci")
 @Tag("each-jdk")
 class SeedsIT {
@@ -26,6 +32,61 @@ class SeedsIT {
                 static double jitter;
                 public static void rings() {
                     if (Boolean.getBoolean("changed")) jitter = new java.util.Random().nextInt() + Math.random();
+                }
+            }
+            """;
+
+    private static final String ANNOTATION = """
+            package net.jqwik.api;
+            import java.lang.annotation.*;
+            @Retention(RetentionPolicy.RUNTIME) public @interface Property { int tries(); }
+            """;
+
+    private static final String ENGINE = """
+            import java.lang.reflect.Method;
+            import java.util.Random;
+            import java.util.concurrent.ThreadLocalRandom;
+            import net.jqwik.api.Property;
+            import org.junit.platform.commons.support.*;
+            import org.junit.platform.engine.*;
+            import org.junit.platform.engine.discovery.ClassSelector;
+            import org.junit.platform.engine.support.descriptor.*;
+            public class PropertyEngine implements TestEngine {
+                static class PropertyTest extends AbstractTestDescriptor {
+                    final Method method;
+                    PropertyTest(UniqueId engine, Method method) {
+                        super(engine.append("property", method.toString()), method.getName());
+                        this.method = method;
+                    }
+                    public Type getType() { return Type.TEST; }
+                }
+                public String getId() { return "properties"; }
+                public TestDescriptor discover(EngineDiscoveryRequest request, UniqueId id) {
+                    EngineDescriptor engine = new EngineDescriptor(id, getId());
+                    for (ClassSelector selector : request.getSelectorsByType(ClassSelector.class)) {
+                        for (Method method : selector.getJavaClass().getDeclaredMethods()) {
+                            if (method.isAnnotationPresent(Property.class)) engine.addChild(new PropertyTest(id, method));
+                        }
+                    }
+                    return engine;
+                }
+                public void execute(ExecutionRequest request) {
+                    EngineExecutionListener listener = request.getEngineExecutionListener();
+                    TestDescriptor engine = request.getRootTestDescriptor();
+                    listener.executionStarted(engine);
+                    for (TestDescriptor test : engine.getChildren()) {
+                        listener.executionStarted(test);
+                        check(((PropertyTest) test).method);
+                        listener.executionFinished(test, TestExecutionResult.successful());
+                    }
+                    listener.executionFinished(engine, TestExecutionResult.successful());
+                }
+                static void check(Method method) {
+                    Random random = new Random(ThreadLocalRandom.current().nextLong());
+                    Object instance = ReflectionSupport.newInstance(method.getDeclaringClass());
+                    for (int i = method.getAnnotation(Property.class).tries(); i > 0; i--) {
+                        ReflectionSupport.invokeMethod(method, instance, random.longs(3).toArray());
+                    }
                 }
             }
             """;
@@ -64,7 +125,7 @@ class SeedsIT {
                 }
             }
             class TillProperties {
-                @Property(tries = 2, edgeCases = EdgeCasesMode.NONE) void rings(@ForAll long[] cents) throws Exception {
+                @Property(tries = 2) void rings(long[] cents) throws Exception {
                     TillTest.log("property", () -> Arrays.toString(cents));
                 }
             }
@@ -94,29 +155,34 @@ class SeedsIT {
                 "-javaagent:" + ChildRun.AGENT + "=seeds=fixed,methods=on,out=" + out + ",woven=" + folder,
                 "-Dchanged=" + changed,
                 "-Dlog=" + log,
-                "-Djqwik.database=",
                 "-cp",
                 classPath,
                 "org.junit.platform.console.ConsoleLauncher",
                 "execute"));
         words.addAll(List.of(selection));
         ChildJvm.runTool(TestJdk.tested(), words, folder);
-        assertThat(CountsReader.read(out).coverage().failed()).isEmpty();
+        RawCounts counts = CountsReader.read(out);
+        assertThat(counts.coverage().failed()).isEmpty();
+        assertThat(counts.points()).anyMatch(test -> test.className().equals("TillProperties") && test.runs() == 2);
         return Files.readAllLines(log).stream()
                 .map(line -> line.split(" ", 2))
                 .collect(Collectors.groupingBy(
                         line -> line[0], Collectors.mapping(line -> line[1], Collectors.toList())));
     }
 
-    private static String libraries() {
-        Stream<File> launcher = Stream.of("spock", "supported-libraries", "libraries")
-                .flatMap(name -> Stream.of(new File("target", name).listFiles()));
-        Stream<File> own = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, 0))
-                .map(File::new);
-        return Stream.concat(launcher, own)
-                .filter(jar -> jar.getName().matches("(junit-platform-console|jqwik).*"))
+    /** Returns the class path of JUnit and the stand-in. */
+    private String libraries() throws IOException {
+        String junit = Stream.of("spock", "supported-libraries", "libraries")
+                .flatMap(name -> Stream.of(new File("target", name).listFiles()))
+                .filter(jar -> jar.getName().startsWith("junit-platform-console"))
                 .map(File::getAbsolutePath)
                 .collect(Collectors.joining(File.pathSeparator));
+        Path registration = folder.resolve("registration");
+        Path services = Files.createDirectories(registration.resolve("META-INF/services"));
+        Files.writeString(services.resolve("org.junit.platform.engine.TestEngine"), "PropertyEngine");
+        String classPath = compile("engine", "PropertyEngine", ENGINE, compile("api", "Property", ANNOTATION, junit));
+        // last, so that the engine runs after JUnit's tests, whose draws must not change its seed
+        return classPath + File.pathSeparator + registration;
     }
 
     /** Returns the class path with the new folder. */

@@ -1,17 +1,14 @@
 package dev.postage.agent.probe.sql;
 
+import static dev.postage.agent.RandomInput.forAll;
 import static dev.postage.agent.probe.sql.SqlNormalizer.MOST_CHARS;
 import static dev.postage.agent.probe.sql.SqlNormalizer.normalize;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.agent.RandomInput;
 import dev.postage.agent.counts.SqlStructure;
 import java.util.List;
 import java.util.stream.Stream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -192,58 +189,68 @@ class SqlNormalizerTest {
         assertThat(one).startsWith("select col,").endsWith("z from t where id = ?");
     }
 
-    @Property(seed = "37", tries = 500)
-    void theResultDependsNeitherOnValuesNorOnTheirNumber(@ForAll("literals") List<String> literals) {
-        String sql = "insert into t values (" + String.join(", 1), (", literals) + ", 1) on conflict where a in ("
-                + String.join(",", literals) + ")";
+    @Test
+    void theResultDependsNeitherOnValuesNorOnTheirNumber() {
+        forAll(500, input -> {
+            List<String> literals = input.list(1, 8, () -> literal(input));
+            String sql = "insert into t values (" + String.join(", 1), (", literals) + ", 1) on conflict where a in ("
+                    + String.join(",", literals) + ")";
 
-        assertThat(normalize(sql)).isEqualTo("insert into t values (?, ?) on conflict where a in (?)");
+            assertThat(normalize(sql)).isEqualTo("insert into t values (?, ?) on conflict where a in (?)");
+        });
     }
 
-    @Property(seed = "37", tries = 1000)
-    void revealsNoValueWhetherOrNotBackslashesEscape(@ForAll("values") List<String> values, @ForAll boolean escapes) {
-        List<String> literals = values.stream()
-                .map(value -> escapes ? value.replace("\\", "\\\\").replace("'", "\\'") : value.replace("'", "''"))
-                .toList();
+    @Test
+    void revealsNoValueWhetherOrNotBackslashesEscape() {
+        forAll(1000, input -> {
+            List<String> values = input.list(1, 4, () -> value(input));
+            boolean escapes = input.nextBoolean();
+            List<String> literals = values.stream()
+                    .map(value -> escapes ? value.replace("\\", "\\\\").replace("'", "\\'") : value.replace("'", "''"))
+                    .toList();
 
-        assertThat(normalize("select f('" + String.join("', '", literals) + "') from t"))
-                .doesNotContain(SECRET);
+            assertThat(normalize("select f('" + String.join("', '", literals) + "') from t"))
+                    .doesNotContain(SECRET);
+        });
     }
 
-    @Property(seed = "37", tries = 2000)
-    void acceptsAnyText(@ForAll("noise") String text) {
-        assertThat(normalize(text)).hasSizeLessThanOrEqualTo(MOST_CHARS).doesNotContainPattern("[\\x00-\\x1f]");
+    @Test
+    void acceptsAnyText() {
+        forAll(2000, input -> {
+            String text = noise(input);
+            assertThat(normalize(text)).hasSizeLessThanOrEqualTo(MOST_CHARS).doesNotContainPattern("[\\x00-\\x1f]");
+        });
     }
 
-    @Provide
-    Arbitrary<List<String>> literals() {
-        return Arbitraries.oneOf(
-                        value().map(value -> "'" + value.replace("\\", "").replace("'", "''") + "'"),
-                        value().map(value -> "E'" + value.replace("\\", "\\\\").replace("'", "\\'") + "'"),
-                        value().map(value -> "$q$" + value + "$q$"),
-                        Arbitraries.longs().map(String::valueOf),
-                        Arbitraries.doubles().map(String::valueOf))
-                .list()
-                .ofMinSize(1)
-                .ofMaxSize(8);
+    private static String literal(RandomInput input) {
+        return switch (input.index(5)) {
+            case 0 -> "'" + value(input).replace("\\", "").replace("'", "''") + "'";
+            case 1 -> "E'" + value(input).replace("\\", "\\\\").replace("'", "\\'") + "'";
+            case 2 -> "$q$" + value(input) + "$q$";
+            case 3 -> String.valueOf(input.longBetween(Long.MIN_VALUE, Long.MAX_VALUE));
+            default -> String.valueOf(finiteDouble(input));
+        };
     }
 
-    @Provide
-    Arbitrary<List<String>> values() {
-        return value().list().ofMinSize(1).ofMaxSize(4);
+    /** SQL has no literals for infinity and NaN. */
+    private static double finiteDouble(RandomInput input) {
+        if (input.index(4) == 0) {
+            return input.oneOf(List.of(0.0, -0.0, Double.MIN_VALUE, Double.MAX_VALUE, -Double.MAX_VALUE));
+        }
+        return input.longBetween(Long.MIN_VALUE, Long.MAX_VALUE) / 100.0;
     }
 
-    @Provide
-    Arbitrary<String> noise() {
-        return joined("' \" ` \\ $ $$ # // { } -- /* */ ( ) [ ] , ; 1 . - e q U& in values select set password \n \t é"
-                .split(" "));
+    private static String noise(RandomInput input) {
+        String parts =
+                "' \" ` \\ $ $$ # // { } -- /* */ ( ) [ ] , ; 1 . - e q U& in values select set password \n \t é";
+        return joined(input, parts.split(" "));
     }
 
-    private static Arbitrary<String> value() {
-        return joined(SECRET, SECRET, "'", "\"", "\\", " ", "--", "/*", "*/", "$$", ")", ",", "\n");
+    private static String value(RandomInput input) {
+        return joined(input, SECRET, SECRET, "'", "\"", "\\", " ", "--", "/*", "*/", "$$", ")", ",", "\n");
     }
 
-    private static Arbitrary<String> joined(String... parts) {
-        return Arbitraries.of(parts).list().ofMaxSize(12).map(list -> String.join("", list));
+    private static String joined(RandomInput input, String... parts) {
+        return String.join("", input.list(0, 12, () -> input.oneOf(List.of(parts))));
     }
 }
