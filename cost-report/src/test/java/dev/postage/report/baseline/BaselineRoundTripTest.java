@@ -1,5 +1,6 @@
 package dev.postage.report.baseline;
 
+import static dev.postage.report.sample.RandomInput.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -11,7 +12,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.TimeEstimate;
-import java.io.IOException;
+import dev.postage.report.sample.RandomInput;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,15 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.EdgeCasesMode;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Test;
 
 final class BaselineRoundTripTest {
     private static final long HIGHEST = 999_999_999_999_999_999L;
@@ -38,36 +33,45 @@ final class BaselineRoundTripTest {
             .map(label -> MetricId.parse(label).orElseThrow())
             .toList();
 
-    @Property(tries = 200, edgeCases = EdgeCasesMode.NONE)
-    void survivesARoundTrip(@ForAll("baselines") SortedMap<String, Recorded> entries) throws Exception {
-        assertThat(BaselineReader.read("main.txt", BaselineWriter.text(entries)))
-                .isEqualTo(entries);
+    @Test
+    void survivesARoundTrip() {
+        forAll(200, input -> {
+            SortedMap<String, Recorded> entries = baseline(input);
+            assertThat(BaselineReader.read("main.txt", BaselineWriter.text(entries)))
+                    .isEqualTo(entries);
+        });
     }
 
-    @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
-    void aDamagedFileParsesOrThrowsAFormatException(
-            @ForAll("baselines") SortedMap<String, Recorded> entries, @ForAll int position, @ForAll byte replacement) {
-        assertReadOrRefused(BaselineWriter.text(entries), position, replacement);
+    @Test
+    void aDamagedFileParsesOrThrowsAFormatException() {
+        forAll(300, input -> {
+            SortedMap<String, Recorded> entries = baseline(input);
+            assertReadOrRefused(BaselineWriter.text(entries), input);
+        });
     }
 
-    @Property(tries = 600, edgeCases = EdgeCasesMode.NONE)
-    void aDamagedOldFileParsesOrThrowsAFormatException(
-            @ForAll @IntRange(min = 1, max = 3) int version, @ForAll int position, @ForAll byte replacement)
-            throws IOException {
-        Path file = Path.of("src/test/resources/baselines/version-" + version + ".txt");
-        assertReadOrRefused(Files.readString(file), position, replacement);
+    @Test
+    void aDamagedOldFileParsesOrThrowsAFormatException() {
+        forAll(600, input -> {
+            int version = input.intBetween(1, 3);
+            Path file = Path.of("src/test/resources/baselines/version-" + version + ".txt");
+            assertReadOrRefused(Files.readString(file), input);
+        });
     }
 
-    @Property(tries = 300)
-    void arbitraryTextThrowsOnlyAFormatException(@ForAll String text) {
-        assertThatExceptionOfType(BaselineFormatException.class)
-                .isThrownBy(() -> BaselineReader.read("main.txt", text))
-                .withMessageStartingWith("main.txt:");
+    @Test
+    void arbitraryTextThrowsOnlyAFormatException() {
+        forAll(300, input -> {
+            String text = input.text(0, input.nextBoolean() ? 4 : 255);
+            assertThatExceptionOfType(BaselineFormatException.class)
+                    .isThrownBy(() -> BaselineReader.read("main.txt", text))
+                    .withMessageStartingWith("main.txt:");
+        });
     }
 
-    private static void assertReadOrRefused(String text, int position, byte replacement) {
+    private static void assertReadOrRefused(String text, RandomInput input) {
         byte[] damaged = text.getBytes(StandardCharsets.UTF_8);
-        damaged[Math.floorMod(position, damaged.length)] = replacement;
+        damaged[input.intBetween(0, damaged.length - 1)] = (byte) input.intBetween(Byte.MIN_VALUE, Byte.MAX_VALUE);
         try {
             assertThat(BaselineReader.read("main.txt", new String(damaged, StandardCharsets.UTF_8)))
                     .hasSizeLessThanOrEqualTo(4);
@@ -77,90 +81,79 @@ final class BaselineRoundTripTest {
         }
     }
 
-    @Provide
-    Arbitrary<SortedMap<String, Recorded>> baselines() {
-        Arbitrary<Recorded> entries = Arbitraries.subsetOf(EXTRA)
-                .flatMap(extra -> recorded(
-                        MetricId.standardAnd(extra.stream().map(MetricId::label).toList())));
-        return Arbitraries.maps(words(1, 12), entries).ofMaxSize(3).map(TreeMap::new);
+    private static SortedMap<String, Recorded> baseline(RandomInput input) {
+        return new TreeMap<>(input.map(3, () -> word(input, 1, 12), () -> recorded(input)));
     }
 
-    // Half of them are made of the characters that the format must hide.
-    private static Arbitrary<String> words(int shortest, int longest) {
-        Arbitrary<String> awkward = Arbitraries.strings()
-                .withChars(
-                        ' ', '\\', '\n', '\r', '\t', '\0', '#', 's', 'e', 'u', '0', '\u2028', '\ufeff', '\ud83d',
-                        '\ude00')
-                .ofMinLength(shortest)
-                .ofMaxLength(longest);
-        return Arbitraries.oneOf(
-                awkward, Arbitraries.strings().ofMinLength(shortest).ofMaxLength(longest));
+    private static Recorded recorded(RandomInput input) {
+        List<MetricId> metrics = MetricId.standardAnd(input.list(0, 3, () -> input.oneOf(EXTRA)).stream()
+                .distinct()
+                .map(MetricId::label)
+                .toList());
+        Figures figures = new Figures(
+                input.longBetween(1, HIGHEST),
+                counts(input, metrics, () -> difference(input)),
+                counts(input, metrics, () -> total(input)),
+                counts(input, metrics, () -> total(input)),
+                metrics);
+        return new Recorded(
+                figures,
+                Spread.none(figures.steady()),
+                Optional.empty(),
+                breakdown(input, metrics),
+                scope(input),
+                limits(input, metrics));
     }
 
-    private static Arbitrary<Recorded> recorded(List<MetricId> metrics) {
-        Arbitrary<Recorded.CoverageSize> coverage = Combinators.combine(
-                        Arbitraries.just(0L), totals(), totals(), totals())
-                .as(Recorded.CoverageSize::new);
-        Arbitrary<Fingerprint> fingerprint = Arbitraries.maps(words(0, 8), words(0, 20))
-                .ofMaxSize(4)
-                .map(entries -> new Fingerprint(new TreeMap<>(entries)));
-        Arbitrary<TreeMap<MethodKey, Counts>> methods = Arbitraries.maps(
-                        method(), counts(metrics, differences()).filter(counts -> !counts.equals(Counts.ZERO)))
-                .ofMaxSize(5)
-                .map(TreeMap::new);
-        Arbitrary<TreeMap<String, Allocation>> types =
-                Arbitraries.maps(words(0, 10), allocations()).ofMaxSize(5).map(TreeMap::new);
-        return Combinators.combine(figures(metrics), coverage, fingerprint, methods, types, limits(metrics))
-                .as((figures, size, conditions, byMethod, byType, limits) -> new Recorded(
-                        figures,
-                        Spread.none(figures.steady()),
-                        Optional.empty(),
-                        new RecordedBreakdown(byMethod, byType, TimeEstimate.pricesId(), List.of()),
-                        new RecordedScope(conditions, size, Set.of()),
-                        limits));
+    private static RecordedBreakdown breakdown(RandomInput input, List<MetricId> metrics) {
+        TreeMap<MethodKey, Counts> byMethod =
+                new TreeMap<>(input.map(5, () -> method(input), () -> counts(input, metrics, () -> difference(input))));
+        byMethod.values().removeIf(Counts.ZERO::equals);
+        TreeMap<String, Allocation> byType = new TreeMap<>(
+                input.map(5, () -> word(input, 0, 10), () -> new Allocation(difference(input), difference(input))));
+        return new RecordedBreakdown(byMethod, byType, TimeEstimate.pricesId(), List.of());
     }
 
-    private static Arbitrary<List<DefaultLimit>> limits(List<MetricId> metrics) {
-        Arbitrary<BigDecimal> numbers = Arbitraries.of("0", "5", "0.25").map(BigDecimal::new);
-        return Combinators.combine(Arbitraries.of(metrics), numbers, numbers)
-                .as(DefaultLimit::new)
-                .list()
-                .uniqueElements(DefaultLimit::metric)
-                .ofMaxSize(3);
+    private static RecordedScope scope(RandomInput input) {
+        Fingerprint conditions =
+                new Fingerprint(new TreeMap<>(input.map(4, () -> word(input, 0, 8), () -> word(input, 0, 20))));
+        Recorded.CoverageSize size = new Recorded.CoverageSize(0, total(input), total(input), total(input));
+        return new RecordedScope(conditions, size, Set.of());
     }
 
-    private static Arbitrary<Allocation> allocations() {
-        return Combinators.combine(differences(), differences()).as(Allocation::new);
+    private static List<DefaultLimit> limits(RandomInput input, List<MetricId> metrics) {
+        List<BigDecimal> numbers =
+                Stream.of("0", "5", "0.25").map(BigDecimal::new).toList();
+        return input.list(0, 3, () -> input.oneOf(metrics)).stream()
+                .distinct()
+                .map(metric -> new DefaultLimit(metric, input.oneOf(numbers), input.oneOf(numbers)))
+                .toList();
     }
 
-    private static Arbitrary<Figures> figures(List<MetricId> metrics) {
-        return Combinators.combine(
-                        Arbitraries.longs().between(1, HIGHEST),
-                        counts(metrics, differences()),
-                        counts(metrics, totals()),
-                        counts(metrics, totals()),
-                        Arbitraries.just(metrics))
-                .as(Figures::new);
+    private static MethodKey method(RandomInput input) {
+        return new MethodKey(word(input, 0, 10), word(input, 0, 10), word(input, 0, 10));
     }
 
-    private static Arbitrary<MethodKey> method() {
-        Arbitrary<String> names = words(0, 10);
-        return Combinators.combine(names, names, names).as(MethodKey::new);
+    /** Half of the words are made of the characters that the format must escape. */
+    private static String word(RandomInput input, int shortest, int longest) {
+        return input.nextBoolean()
+                ? input.textOf(" \\\n\r\t\0#seu0\u2028\ufeff\ud83d\ude00", shortest, longest)
+                : input.text(shortest, longest);
     }
 
-    private static Arbitrary<Counts> counts(List<MetricId> metrics, Arbitrary<Long> numbers) {
-        return Combinators.combine(metrics.stream()
-                        .map(metric ->
-                                Arbitraries.oneOf(numbers, Arbitraries.just(0L)).map(metric::counts))
-                        .toList())
-                .as(each -> each.stream().reduce(Counts.ZERO, Counts::plus));
+    private static Counts counts(RandomInput input, List<MetricId> metrics, LongSupplier number) {
+        Counts counts = Counts.ZERO;
+        for (MetricId metric : metrics) {
+            counts = counts.plus(metric.counts(input.nextBoolean() ? number.getAsLong() : 0));
+        }
+        return counts;
     }
 
-    private static Arbitrary<Long> totals() {
-        return Arbitraries.longs().between(0, HIGHEST);
+    private static long total(RandomInput input) {
+        return input.longBetween(0, HIGHEST);
     }
 
-    private static Arbitrary<Long> differences() {
-        return Arbitraries.longs().between(-HIGHEST, HIGHEST);
+    private static long difference(RandomInput input) {
+        return input.longBetween(-HIGHEST, HIGHEST);
     }
 }

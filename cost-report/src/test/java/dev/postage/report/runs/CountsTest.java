@@ -1,34 +1,31 @@
 package dev.postage.report.runs;
 
+import static dev.postage.report.sample.RandomInput.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.sample.RandomInput;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Chars;
-import net.jqwik.api.constraints.LongRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 /** The sparse extra metrics behave like an ordinary map without zeros. */
 final class CountsTest {
-    @Property(tries = 200)
-    void subtractsKeyByKeyAndDropsZeros(
-            @ForAll @Size(max = 4)
-                    Map<@Chars({'a', 'b', 'c', 'd', 'e'}) Character, @LongRange(min = -2, max = 2) Long> one,
-            @ForAll @Size(max = 4)
-                    Map<@Chars({'a', 'b', 'c', 'd', 'e'}) Character, @LongRange(min = -2, max = 2) Long> other) {
-        TreeMap<String, Long> expected = new TreeMap<>(labelled(one));
-        other.forEach((key, value) -> expected.merge(key.toString(), -value, Long::sum));
-        expected.values().removeIf(value -> value == 0);
+    @Test
+    void subtractsKeyByKeyAndDropsZeros() {
+        forAll(200, input -> {
+            SortedMap<String, Long> one = extraMetrics(input);
+            SortedMap<String, Long> other = extraMetrics(input);
+            TreeMap<String, Long> expected = new TreeMap<>(one);
+            other.forEach((key, value) -> expected.merge(key, -value, Long::sum));
+            expected.values().removeIf(value -> value == 0);
 
-        Counts difference = new Counts(0, 0, 0, labelled(one)).minus(new Counts(0, 0, 0, labelled(other)));
+            Counts difference = new Counts(0, 0, 0, one).minus(new Counts(0, 0, 0, other));
 
-        assertThat(difference.extra()).isEqualTo(expected).hasSameHashCodeAs(expected);
-        assertThat(difference).isEqualTo(new Counts(0, 0, 0, expected));
+            assertThat(difference.extra()).isEqualTo(expected).hasSameHashCodeAs(expected);
+            assertThat(difference).isEqualTo(new Counts(0, 0, 0, expected));
+        });
     }
 
     @Test
@@ -39,10 +36,8 @@ final class CountsTest {
         assertThat(counts.exactPart()).isEqualTo(new Counts(1, 2, 3, new TreeMap<>(Map.of("calls(a.B#c)", 1L))));
     }
 
-    private static SortedMap<String, Long> labelled(Map<Character, Long> values) {
-        TreeMap<String, Long> labelled = new TreeMap<>();
-        values.forEach((key, value) -> labelled.put(key.toString(), value));
-        return labelled;
+    private static SortedMap<String, Long> extraMetrics(RandomInput input) {
+        return new TreeMap<>(input.map(4, () -> input.textOf("abcde", 1, 1), () -> input.longBetween(-2, 2)));
     }
 
     @Test

@@ -1,20 +1,22 @@
 package dev.postage.report.check.starter;
 
+import static dev.postage.report.sample.RandomInput.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
 final class YamlScalarsTest {
-    @Property(tries = 500)
-    void anyTextSurvivesARoundTrip(@ForAll String text) {
-        // a lone surrogate is in no file
-        String value = text.replaceAll("\\p{Cs}", "");
-        assertThat(new Yaml().<List<Object>>load("[" + YamlScalars.text(value) + "]"))
-                .containsExactly(value);
+    @Test
+    void anyTextSurvivesARoundTrip() {
+        forAll(500, input -> {
+            String text = input.text(0, input.nextBoolean() ? 4 : 255);
+            // a lone surrogate is in no file
+            String value = text.replaceAll("\\p{Cs}", "");
+            assertThat(new Yaml().<List<Object>>load("[" + YamlScalars.text(value) + "]"))
+                    .containsExactly(value);
+        });
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.postage.report.document.flame;
 
+import static dev.postage.report.sample.RandomInput.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.Metric;
@@ -8,14 +9,9 @@ import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.CallTreeBuilder;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.sample.RandomInput;
 import java.io.IOException;
 import java.util.List;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
 final class CollapsedFlameTest {
@@ -71,29 +67,26 @@ final class CollapsedFlameTest {
         return builder.build();
     }
 
-    @Property
-    void canBeParsedBackIntoTheSameTree(@ForAll("stacks") List<Stack> stacks) throws IOException {
-        CallTree tree = tree(stacks);
-        Caption caption = new Caption("any", "instructions", "any", List.of());
+    @Test
+    void canBeParsedBackIntoTheSameTree() {
+        forAll(1000, input -> {
+            List<Stack> stacks = input.list(0, 20, () -> randomStack(input));
+            CallTree tree = tree(stacks);
+            Caption caption = new Caption("any", "instructions", "any", List.of());
 
-        String text = FlameSamples.text(FlameFormat.COLLAPSED, FlameGraph.of(caption, Metric.INSTRUCTIONS, 1, tree));
+            String text =
+                    FlameSamples.text(FlameFormat.COLLAPSED, FlameGraph.of(caption, Metric.INSTRUCTIONS, 1, tree));
 
-        List<Stack> read = text.lines().map(CollapsedFlameTest::stack).toList();
-        assertThat(tree(read)).isEqualTo(tree.minus(CallTree.EMPTY));
-        assertThat(read.stream().mapToLong(Stack::number).sum())
-                .isEqualTo(tree.total().instructions());
+            List<Stack> read = text.lines().map(CollapsedFlameTest::stack).toList();
+            assertThat(tree(read)).isEqualTo(tree.minus(CallTree.EMPTY));
+            assertThat(read.stream().mapToLong(Stack::number).sum())
+                    .isEqualTo(tree.total().instructions());
+        });
     }
 
-    @Provide
-    Arbitrary<List<Stack>> stacks() {
-        Arbitrary<List<String>> methods = Arbitraries.of("a", "b", "ab", "a$b", "<init>")
-                .list()
-                .ofMinSize(1)
-                .ofMaxSize(5);
-        return Combinators.combine(methods, Arbitraries.longs().between(-1000, 1L << 52))
-                .as(Stack::new)
-                .list()
-                .ofMaxSize(20);
+    private static Stack randomStack(RandomInput input) {
+        List<String> methods = input.list(1, 5, () -> input.oneOf(List.of("a", "b", "ab", "a$b", "<init>")));
+        return new Stack(methods, input.longBetween(-1000, 1L << 52));
     }
 
     private static Stack stack(String line) {

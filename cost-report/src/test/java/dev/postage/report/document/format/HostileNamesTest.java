@@ -1,5 +1,6 @@
 package dev.postage.report.document.format;
 
+import static dev.postage.report.sample.RandomInput.forAll;
 import static dev.postage.report.sample.Samples.consumer;
 import static dev.postage.report.sample.Samples.cost;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,12 +13,6 @@ import dev.postage.report.verdict.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.AbstractVisitor;
@@ -28,27 +23,32 @@ import org.commonmark.node.ListItem;
 import org.commonmark.node.Node;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
+import org.junit.jupiter.api.Test;
 
 /** Whatever a name is made of, another party's reader of markdown finds exactly that name where it belongs. */
 final class HostileNamesTest {
+    private static final String CHARACTERS = "|`\\<>&*_[]()~#@!$:;=+-. \n\r\t\u202eab1\u00e9";
     private static final Parser PARSER =
             Parser.builder().extensions(List.of(TablesExtension.create())).build();
 
-    @Provide
-    Arbitrary<String> names() {
-        return Arbitraries.strings()
-                .withChars("|`\\<>&*_[]()~#@!$:;=+-. \n\r\t\u202eab1\u00e9")
-                .ofMinLength(1)
-                .ofMaxLength(12);
-    }
-
-    @Example
+    @Test
     void aHyphenIsANameAndNotAnEmptyCell() throws Exception {
-        namesStayNames("-");
+        assertStaysAName("-");
     }
 
-    @Property(tries = 300, seed = "1")
-    void namesStayNames(@ForAll("names") String name) throws Exception {
+    @Test
+    void namesStayNames() {
+        forAll(300, input -> assertStaysAName(input.textOf(CHARACTERS, 1, 12)));
+    }
+
+    @Test
+    void eachCharacterAloneStaysAName() throws Exception {
+        for (char character : CHARACTERS.toCharArray()) {
+            assertStaysAName(String.valueOf(character));
+        }
+    }
+
+    private static void assertStaysAName(String name) throws Exception {
         Judge judge = new Judge(Optional.empty(), List.of());
         Report report = new Report(
                 List.of(judge.judge(cost(name, consumer(1, 1, 16)), List.of()), new Failed(name, name + "x")), false);
