@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Starts one JVM, waits for its end and keeps what it printed. Nothing of it survives a time limit. */
+/** Starts one JVM, waits for its end and keeps what it printed. After a time limit, it fails with a thread dump and kills the JVM. */
 final class ChildJvm {
     private static final long TIME_LIMIT_SECONDS = 300;
 
@@ -50,7 +50,7 @@ final class ChildJvm {
         // as in a measured JVM: memory for names from one pool
         builder.environment().put("MALLOC_ARENA_MAX", "1");
         try {
-            int exitCode = await(builder.start(), command);
+            int exitCode = await(builder.start(), command, out);
             return new Ended(exitCode, Files.readString(out), Files.readString(err));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -66,12 +66,13 @@ final class ChildJvm {
         assertThat(ended.exitCode()).as(ended.err()).isZero();
     }
 
-    private static int await(Process process, List<String> command) {
+    private static int await(Process process, List<String> command, Path out) throws IOException {
         try {
             if (process.waitFor(TIME_LIMIT_SECONDS, TimeUnit.SECONDS)) {
                 return process.exitValue();
             }
-            throw new AssertionError("still running after " + TIME_LIMIT_SECONDS + " s: " + String.join(" ", command));
+            throw new AssertionError("still running after " + TIME_LIMIT_SECONDS + " s: " + String.join(" ", command)
+                    + "\n" + ThreadDump.of(process, out));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted while waiting for " + String.join(" ", command), interrupted);
