@@ -1,16 +1,26 @@
 package dev.postage.agent.boot;
 
+import jdk.internal.misc.Unsafe;
+
 /**
- * A queue of ended threads whose counters have yet to be added to the totals for their names. It lets a thread end
- * without waiting, which matters because it may be the carrier of a virtual thread or hold a lock that the adding
- * thread needs.
+ * A queue of ended threads whose counters have yet to be added to the totals for their names. A thread that ends never
+ * waits for {@link #SUM}, because it may be the carrier of a virtual thread or hold a lock that the adding thread needs.
  */
 public final class PostageEndedThreads {
     /** Held while adding up counters or taking a snapshot, so that no thread is included twice. */
     public static final PostageLock SUM = new PostageLock();
 
+    private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+
+    /** Each entry keeps tens of kilobytes of counters alive. */
+    private static final int LONG_QUEUE = 64;
+
+    private static final long PAUSE_NS = 1_000_000;
+    private static final int MOST_PAUSES = 50;
+
     private static PostageThread first;
     private static PostageThread newest;
+    private static int length;
 
     private PostageEndedThreads() {}
 
@@ -31,10 +41,26 @@ public final class PostageEndedThreads {
                 newest.nextEnded = state;
             }
             newest = state;
+            length++;
         } finally {
             if (PostageLock.TABLES.holder == self) {
                 PostageLock.TABLES.holder = null;
             }
+        }
+    }
+
+    /**
+     * If the queue is long, pauses until it is empty, but for at most 50 ms. Only one thread can add up counters, while
+     * all carriers end virtual threads, so the queue could otherwise fill the heap.
+     */
+    public static void pauseIfLong() {
+        // no lock, since an outdated length only changes the pause
+        if (length < LONG_QUEUE) {
+            return;
+        }
+        for (int i = 0; i < MOST_PAUSES && length > 0; i++) {
+            // not Thread.sleep, which loads classes and can advance the virtual clock
+            UNSAFE.park(false, PAUSE_NS);
         }
     }
 
@@ -60,6 +86,7 @@ public final class PostageEndedThreads {
             first = added.nextEnded;
             // otherwise an entry in the old generation would keep its successors alive
             added.nextEnded = null;
+            length--;
         } finally {
             if (PostageLock.TABLES.holder == self) {
                 PostageLock.TABLES.holder = null;
@@ -73,6 +100,7 @@ public final class PostageEndedThreads {
         try {
             PostageLock.TABLES.acquire();
             first = null;
+            length = 0;
         } finally {
             if (PostageLock.TABLES.holder == self) {
                 PostageLock.TABLES.holder = null;

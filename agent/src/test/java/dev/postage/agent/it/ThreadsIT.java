@@ -3,6 +3,7 @@ package dev.postage.agent.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.ThreadCounts;
+import dev.postage.agent.threads.RelayProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,6 +77,20 @@ class ThreadsIT {
         assertThat(run.counts().methods())
                 .anyMatch(method -> method.className().equals("java.lang.ThreadBuilders")
                         && method.name().equals("newVirtualThread"));
+    }
+
+    /** Only one carrier at a time adds up the counters of ended threads, and those of all 16,000 would not fit into the heap. */
+    @Tag("each-jdk")
+    @Tag("not-on-17")
+    @Tag("ci")
+    @Test
+    void keepsUpWhenManyCarriersEndVirtualThreads() throws IOException {
+        ChildRun program = ThreadsRun.prepare(jdk, RelayProgram.class.getName(), List.of("64", "250"));
+        List<String> flags = List.of("-Xms96m", "-Xmx96m", "-Xmn32m", "-Djdk.virtualThreadScheduler.parallelism=16");
+
+        ThreadsRun run = ThreadsRun.of(program.quick(), flags, folder);
+
+        assertThat(run.sum("work")).isEqualTo(new Cost(3 * 16_000, 16_000, ARRAY_BYTES * 16_000L, 0));
     }
 
     @Tag("ci")

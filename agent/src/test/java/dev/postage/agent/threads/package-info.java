@@ -1,2 +1,2 @@
-/** A program whose waits, handoffs, started threads and locks are known. */
+/** Programs whose waits, handoffs, started threads and locks are known. */
 package dev.postage.agent.threads;

@@ -39,8 +39,8 @@ public final class EndedThreads {
     private final Map<String, ThreadSnapshot> sums = new LinkedHashMap<>();
 
     /**
-     * Adds an ended thread's counters, or queues them for the thread that is merging at the moment. Never blocks,
-     * because carriers of virtual threads call it too.
+     * Adds an ended thread's counters, or queues them for the thread that is merging at the moment. Pauses briefly
+     * if that thread is far behind, but never blocks, because carriers of virtual threads call it too.
      */
     void add(PostageThread state, AllocatedBytes allocated) {
         // for a virtual thread, which its carrier ends, the VM keeps no number
@@ -48,6 +48,7 @@ public final class EndedThreads {
         PostageEndedThreads.add(
                 state, known ? CounterSnapshot.allocated(state, allocated) : ThreadCounts.VM_BYTES_UNKNOWN);
         addWaiting();
+        PostageEndedThreads.pauseIfLong();
     }
 
     /** Freezes the totals until {@link #release}, so that a snapshot never sees a thread both live and merged. */
