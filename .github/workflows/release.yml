@@ -9,6 +9,8 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/test.yml
+    with:
+      sets: --all --release
   release:
     needs: test
     permissions:

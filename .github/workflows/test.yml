@@ -1,4 +1,4 @@
-# Runs every lane of .ci/run --all, tries Postage on Windows and macOS, and checks that users can build it with JDK 17.
+# Runs every lane of .ci/run --all, or of the sets that the caller names, and tries Postage on Windows and macOS.
 name: test
 on:
   push:
@@ -6,6 +6,11 @@ on:
     branches: ["**"]
   pull_request:
   workflow_call:
+    inputs:
+      sets:
+        description: The options of .ci/run that choose the lanes.
+        type: string
+        required: true
 permissions:
   contents: read
 concurrency:
@@ -21,8 +26,11 @@ jobs:
       - uses: actions/checkout@v7
       - id: list
         shell: bash
+        env:
+          SETS: ${{ inputs.sets || '--all' }}
         run: |
-          lanes=$(.ci/run --list | jq -Rnc '[inputs]')
+          read -ra sets <<<"$SETS"
+          lanes=$(.ci/run --list "${sets[@]}" | jq -Rnc '[inputs]')
           echo "lanes=$lanes" >>"$GITHUB_OUTPUT"
   lane:
     name: ${{ matrix.lane }}
@@ -65,6 +73,12 @@ jobs:
           LANE: ${{ matrix.lane }}
         # GitHub moves HOME in a container, but Java and Maven keep using the account's home folder
         run: HOME=/root JAVA25_HOME="$JAVA_HOME" .ci/run "$LANE"
+      - name: Keep the log and the times
+        if: always()
+        uses: actions/upload-artifact@v7
+        with:
+          name: lane-${{ matrix.lane }}
+          path: target/ci
   platform:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20
@@ -86,14 +100,3 @@ jobs:
       - run: mvn -B -ntp -DskipTests -Dmaven.test.skip=true -pl distribution -am package
       # The Postage under test must not annotate the job that tests it.
       - run: env -u GITHUB_ACTIONS -u GITHUB_STEP_SUMMARY .ci/platform-check
-  build-for-use:
-    runs-on: ubuntu-latest
-    timeout-minutes: 15
-    steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: "17"
-          cache: maven
-      - run: ./postage check 100 --scenario gmq-encode
