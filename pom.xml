@@ -49,7 +49,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Tests that mvn verify leaves out: what .ci/run runs besides, and what is run by hand alone. -->
-    <excluded.tags>ci,by-hand</excluded.tags>
+    <excluded.tags>ci,alone,by-hand</excluded.tags>
     <!-- The JDK on which programs are counted in tests. -->
     <jdk>25</jdk>
     <!-- Test JVMs live for seconds, too short for the optimising compiler or for unloading classes to pay off. -->

@@ -98,6 +98,8 @@ tests_tagged_alone() {
       *) failsafe "$module" 25 alone || status=1 ;;
     esac
   done
+  # the agent's clock replaces the JDK's own ways to wait
+  failsafe agent 17 'alone & each-jdk' || status=1
   return "$status"
 }
 

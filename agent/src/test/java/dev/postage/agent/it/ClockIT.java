@@ -48,6 +48,7 @@ class ClockIT {
     }
 
     @Tag("each-jdk")
+    @Tag("alone")
     @ParameterizedTest
     @ValueSource(strings = {"sleep", "units", "monitor", "park", "queue", "interface", "select", "poll-select"})
     void aWaitThatReachesItsLimitTakesJustThat(String way) throws IOException {
@@ -64,6 +65,7 @@ class ClockIT {
     }
 
     @Tag("each-jdk")
+    @Tag("alone")
     @ParameterizedTest
     @ValueSource(strings = {"until", "condition"})
     void waitsUntilADateOfTheProgram(String way) throws IOException {
@@ -72,6 +74,7 @@ class ClockIT {
         assertThat(times.elsewhere()).isBetween(28 * MILLISECOND, 5_000 * MILLISECOND);
     }
 
+    @Tag("alone")
     @ParameterizedTest
     @ValueSource(strings = {"woken", "loop", "late-loop"})
     void aDeadlineComesWhenItIsDue(String way) throws IOException {
@@ -86,6 +89,7 @@ class ClockIT {
     }
 
     /** Else a thread that polls for its next message would never agree with its heartbeat thread on the time. */
+    @Tag("alone")
     @Test
     void whatTheFirstDeliveryTookComesBackWhileItsThreadPolls() throws IOException {
         String[] words = printed("1", "long", "polls").get(1).split(" ", -1);

@@ -52,6 +52,7 @@ final class BenchmarksIT {
                         "Bench.fills(Bench.java:8) allocates long[]: +1 object, +9.5 instructions");
     }
 
+    @Tag("alone")
     @Test
     void namesWhatCannotBeCountedAndJudgesTheRest() throws Exception {
         JmhProject project = new JmhProject(folder, JmhProject.NEWEST);

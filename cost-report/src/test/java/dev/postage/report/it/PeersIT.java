@@ -113,6 +113,7 @@ final class PeersIT {
                 .anyMatch(line -> line.contains("TCP_NODELAY is off for 1 write per message"));
     }
 
+    @Tag("alone")
     @Test
     void anUpgradeFailsForASlowerPeerAlone() throws Exception {
         Files.writeString(folder.resolve("pom.xml"), POM);
@@ -138,6 +139,7 @@ final class PeersIT {
         assertThat(folder.resolve("r.html")).content().contains("Time blocked per message");
     }
 
+    @Tag("alone")
     @Test
     void anUpgradeFailsIfAnUncountedThreadWaitsLonger() throws Exception {
         Files.writeString(folder.resolve("Client.java"), ASYNCHRONOUS.formatted(peer.getLocalPort()));
@@ -151,6 +153,7 @@ final class PeersIT {
                 .contains(", waiting for 127.0.0.1:");
     }
 
+    @Tag("alone")
     @Test
     void anUpgradeFailsIfABenchmarkWaitsLonger() throws Exception {
         JmhProject project = new JmhProject(folder, JmhProject.NEWEST);

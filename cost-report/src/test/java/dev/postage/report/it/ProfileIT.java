@@ -61,6 +61,7 @@ final class ProfileIT {
     }
 
     @Tag("ci")
+    @Tag("alone")
     @Test
     void findsWhereAProgramSpendsItsTime() throws Exception {
         String[] words = {
@@ -85,6 +86,7 @@ final class ProfileIT {
     }
 
     @Tag("ci")
+    @Tag("alone")
     @Test
     void findsWhereBytesAreAllocatedAndHoldsThemToTheExactCount() throws Exception {
         // the JIT cannot remove an array that a field keeps
@@ -94,6 +96,7 @@ final class ProfileIT {
     }
 
     @Tag("ci")
+    @Tag("alone")
     @Test
     void usesTheFlightRecorderWhereAsyncProfilerHasNoLibrary() throws Exception {
         assertThat(profileOn("s390x"))

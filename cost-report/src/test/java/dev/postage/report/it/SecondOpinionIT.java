@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code --timed} on a real JIT. */
 @Tag("ci")
+@Tag("alone")
 final class SecondOpinionIT {
 
     @Test

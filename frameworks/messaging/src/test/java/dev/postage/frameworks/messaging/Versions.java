@@ -1,6 +1,7 @@
 package dev.postage.frameworks.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.postage.frameworks.ServiceRun;
 import java.io.ByteArrayOutputStream;
@@ -22,8 +23,12 @@ enum Versions {
     /** Those of the module {@code messaging-latest}. */
     LATEST;
 
-    /** Prepares a run. For other versions the program is compiled again, because the libraries are only compatible in source. */
+    /**
+     * Prepares a run. For other versions the program is compiled again, because the libraries are only compatible in
+     * source. Skips the test if the property {@code library.versions} is set and does not list these versions.
+     */
     ServiceRun run(Class<?> program, Path folder, String... arguments) throws IOException {
+        assumeThat(System.getProperty("library.versions", name())).contains(name());
         ServiceRun run = new ServiceRun(program, arguments);
         if (this == USUAL) {
             return run;
