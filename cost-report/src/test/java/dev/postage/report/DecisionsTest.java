@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.accept.AcceptLine;
@@ -17,9 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Keeps decisions in the layer that owns them. */
 final class DecisionsTest {
-    private static final JavaClasses MAIN = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("dev.postage.report");
+    private static final JavaClasses MAIN = LayersTest.MAIN;
 
     @Test
     void onlyVerdictAcceptsACost() {

@@ -39,7 +39,9 @@ import org.junit.jupiter.api.Test;
 /** Checks the layering rule of ARCHITECTURE.md. */
 final class LayersTest {
     private static final String ROOT = "dev.postage.report.";
-    private static final JavaClasses MAIN = new ClassFileImporter()
+
+    /** Importing takes seconds, so {@link DecisionsTest} uses these too. */
+    static final JavaClasses MAIN = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("dev.postage.report");
 

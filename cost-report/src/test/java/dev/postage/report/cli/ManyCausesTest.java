@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ final class ManyCausesTest {
         assertFits(TerminalReport.render(accepted, false), 25);
     }
 
+    @Tag("ci")
     @Test
     void aCommentKeepsItsFailuresAndSomeAcceptLines() throws Exception {
         String comment = MarkdownReport.render(

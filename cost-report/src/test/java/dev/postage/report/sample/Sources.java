@@ -3,8 +3,10 @@ package dev.postage.report.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.launch.TestedJava;
-import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
+import java.io.StringWriter;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,10 +14,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /** Compiles small programs in this JVM. */
 public final class Sources {
+    private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
+    private static final long JVM_START_MS =
+            ManagementFactory.getRuntimeMXBean().getStartTime();
+
+    /** Opening the jars of a class path takes longer than compiling a small program, so they stay open. */
+    private static final StandardJavaFileManager SHARED = newFileManager();
+
     private Sources() {}
 
     /**
@@ -31,13 +42,19 @@ public final class Sources {
         if (!arguments.contains("--release")) {
             arguments.addAll(TestedJava.compilerOptions());
         }
+        List<Path> files = new ArrayList<>();
         for (Map.Entry<String, String> source : sources.entrySet()) {
-            arguments.add(Files.writeString(texts.resolve(source.getKey() + ".java"), source.getValue())
-                    .toString());
+            files.add(Files.writeString(texts.resolve(source.getKey() + ".java"), source.getValue()));
         }
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int exitCode = ToolProvider.getSystemJavaCompiler().run(null, null, errors, arguments.toArray(String[]::new));
-        assertThat(exitCode).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+        if (canShareFileManager(classPath)) {
+            synchronized (SHARED) {
+                run(SHARED, arguments, files);
+            }
+        } else {
+            try (StandardJavaFileManager own = newFileManager()) {
+                run(own, arguments, files);
+            }
+        }
         return folder;
     }
 
@@ -53,5 +70,24 @@ public final class Sources {
             }
         }
         return classes;
+    }
+
+    /** A file manager lists a folder each time, but remembers what a jar held, and that an entry was missing. */
+    private static boolean canShareFileManager(String classPath) {
+        return Stream.of(classPath.split(File.pathSeparator, -1))
+                .map(entry -> new File(entry).getAbsoluteFile())
+                .allMatch(entry -> entry.isDirectory() || (entry.exists() && entry.lastModified() < JVM_START_MS));
+    }
+
+    private static void run(StandardJavaFileManager manager, List<String> arguments, List<Path> files) {
+        StringWriter errors = new StringWriter();
+        boolean compiled = COMPILER.getTask(
+                        errors, manager, null, arguments, null, manager.getJavaFileObjectsFromPaths(files))
+                .call();
+        assertThat(compiled).as(errors::toString).isTrue();
+    }
+
+    private static StandardJavaFileManager newFileManager() {
+        return COMPILER.getStandardFileManager(null, null, StandardCharsets.UTF_8);
     }
 }

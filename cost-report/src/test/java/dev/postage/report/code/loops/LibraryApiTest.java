@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -108,9 +109,11 @@ final class LibraryApiTest {
     @Test
     void aLibrarysOwnInterfacesKeepTheEffectsThatTheyInherit() {
         Set<String> names = typesThatUseData().stream().map(type -> type.name).collect(Collectors.toSet());
+        Pattern skipped = Pattern.compile("(java|sun|jdk|kotlin|com/(google|sun))/.*|.*/(spi|internal|impl|sqm)/.*");
+        Map<String, List<MethodNode>> dataMethods = new HashMap<>();
         Set<String> missing = new TreeSet<>();
         for (String name : FILES.keySet()) {
-            if (name.matches("(java|sun|jdk|kotlin|com/(google|sun))/.*|.*/(spi|internal|impl|sqm)/.*")) {
+            if (skipped.matcher(name).matches()) {
                 continue;
             }
             ClassNode type = INDEX.find(name).orElseThrow();
@@ -118,12 +121,9 @@ final class LibraryApiTest {
                 continue;
             }
             for (ClassNode parent : INDEX.lineage(name)
-                    .filter(each -> names.contains(each.name))
+                    .filter(each -> names.contains(each.name) && !each.name.equals(name))
                     .toList()) {
-                methodsOf(parent)
-                        .filter(method -> effectOf(parent, method)
-                                .filter(LibraryApiTest::usesData)
-                                .isPresent())
+                dataMethods.computeIfAbsent(parent.name, _ -> methodsThatUseData(parent)).stream()
                         .filter(method -> effectOf(type, method)
                                 .filter(LibraryApiTest::usesData)
                                 .isEmpty())
@@ -183,6 +183,13 @@ final class LibraryApiTest {
 
     private static boolean usesData(Effect effect) {
         return effect.compareTo(Effect.REQUEST) <= 0;
+    }
+
+    private static List<MethodNode> methodsThatUseData(ClassNode type) {
+        return methodsOf(type)
+                .filter(method ->
+                        effectOf(type, method).filter(LibraryApiTest::usesData).isPresent())
+                .toList();
     }
 
     private static Optional<Effect> effectOf(ClassNode type, MethodNode method) {

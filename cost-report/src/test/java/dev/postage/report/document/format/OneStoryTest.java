@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A failure leads with what costs most, and keeps its facts on one screen. */
@@ -102,7 +103,17 @@ final class OneStoryTest {
 
     @Test
     void anyFailureFitsAndKeepsItsFacts() throws Exception {
-        for (int seed = 0; seed < 60; seed++) {
+        assertFailuresFit(0, 6);
+    }
+
+    @Tag("ci")
+    @Test
+    void manyMoreFailuresFitAndKeepTheirFacts() throws Exception {
+        assertFailuresFit(6, 60);
+    }
+
+    private static void assertFailuresFit(int firstSeed, int endSeed) throws Exception {
+        for (int seed = firstSeed; seed < endSeed; seed++) {
             Result report = randomFailure(seed);
             for (String text : List.of(TerminalReport.render(report, false), TestOutput.render(report, false))) {
                 assertThat(text.lines())

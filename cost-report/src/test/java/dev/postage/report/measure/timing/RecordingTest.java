@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ final class RecordingTest {
                 .isInstanceOf(RecordingException.class);
     }
 
+    @Tag("ci")
     @Test
     void readsOrRefusesDamagedRecordings() throws IOException {
         SplittableRandom random = new SplittableRandom(1);
