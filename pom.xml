@@ -53,11 +53,13 @@
     <!-- The JDK on which programs are counted in tests. -->
     <jdk>25</jdk>
     <!-- Test JVMs live for seconds, too short for the optimising compiler or for unloading classes to pay off. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m ${huge.pages}</test.jvm>
+    <!-- They save page faults on Linux. The other two flags keep the JVM quiet on a system without them. -->
+    <huge.pages>-XX:+UseTransparentHugePages -XX:+IgnoreUnrecognizedVMOptions -Xlog:pagesize=off</huge.pages>
     <!-- Set by the profile coverage. -->
     <coverage.agent/>
-    <!-- JVMs that run a module's tests at the same time. .ci/run runs several modules at once, with one each. -->
-    <test.forks>2</test.forks>
+    <!-- JVMs that run a module's tests at the same time. Each loads and compiles the same classes again. -->
+    <test.forks>1</test.forks>
     <!-- Runs of one module's tests need folders of their own if they overlap. -->
     <it.temp>failsafe-${jdk}</it.temp>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>

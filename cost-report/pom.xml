@@ -16,6 +16,8 @@
     <commons-io.version>2.22.0</commons-io.version>
     <commons-text.version>1.15.0</commons-text.version>
     <plexus-utils.version>4.4.0</plexus-utils.version>
+    <!-- No other module is built while these tests run, so a single JVM would leave a processor idle. -->
+    <test.forks>2</test.forks>
     <!-- These tests run the agent's own jar, and share its instrumented classes. -->
     <test.cache>${maven.multiModuleProjectDirectory}/target/postage-cache/agent</test.cache>
   </properties>
