@@ -3,7 +3,7 @@
 
 # Lanes start in this order. Short ones come last, where they fill the gaps. NAME-sample runs a part of the lane NAME.
 standard_set=(verify compare-sample cost-report-sample manual-sample frameworks-sample gradle-plugin-sample maven-plugin-sample
-  agent-21 agent-17-sample cost-report-17-sample agent-sample upgrades-sample calibration main-job proof alone-sample)
+  junit-sample agent-21 agent-17-sample cost-report-17-sample agent-sample upgrades-sample calibration main-job proof alone-sample)
 full_set=(verify agent compare cost-report junit fixtures frameworks manual upgrades gradle-plugin maven-plugin cost-report-17
   unit distribution agent-21 agent-17-sample cost-report-21 jdk-17 calibration main-job proof alone)
 release_set=(arm examples frameworks-versions agent-17 wine jdk-27 release other-jdk main-job-17 main-job-27)
@@ -35,7 +35,10 @@ lane() {
       failsafe cost-report 25 alone 'SecondOpinionIT,ProfileIT#findsWhereAProgramSpendsItsTime'
       failsafe fixtures 25 alone BottleneckIT
       ;;
-    agent-sample) sample agent ConstructCostsIT FastPathIT 'EqualsOracleIT#*WhenCompiled' ;;
+    agent-sample)
+      sample agent ConstructCostsIT FastPathIT 'EqualsOracleIT#*WhenCompiled' AgentJarIT CallsIT 'HandlersIT#givesARow*' \
+        'RequestsIT#keepsConcurrent*' 'ThreadedTestsIT#chargesEach*' 'ClassCacheIT#aDamagedCache*'
+      ;;
     agent-21) failsafe agent 21 each-jdk 'ConstructCostsIT#equalsTheIndependentCountWhenCompiled,EqualsOracleIT#*WhenCompiled,IoIT,ThreadMetricsIT,NativeWorkIT' ;;
     # The agent is compiled against the classes of a newer JDK, so its unit tests run on 17 too.
     agent-17)
@@ -56,13 +59,16 @@ lane() {
       ;;
     cost-report-sample)
       sample cost-report 'GateIT#halfAPerCent*' SuiteGateIT 'ServiceIT#namesTheLineOfALeak*' WasteIT ScaffoldingIT LogLinesIT \
-        SecretsIT 'BenchmarksIT#checksABaselineInOneJvm*' 'ServiceIT#chargesEach*' 'RepeatedWorkIT#count*' BaselineRulesIT
+        SecretsIT 'BenchmarksIT#checksABaselineInOneJvm*' 'ServiceIT#chargesEach*' 'RepeatedWorkIT#count*' BaselineRulesIT \
+        'CountIT#countsAnObject*' 'CountIT#findsOneMore*' 'CountIT#reportsAProgram*' 'FlameIT#*OnJava25' 'BenchCodeIT#theTermination*' \
+        UntouchedRepositoryIT LiveServiceIT EngineExampleIT
       ;;
     cost-report-21) failsafe cost-report 21 each-jdk DefaultModeIT,RetainedMemoryIT ;;
     cost-report-17) failsafe cost-report 17 each-jdk ;;
     cost-report-17-sample) failsafe cost-report 17 each-jdk StoredBaselinesIT ;;
     upgrades) failsafe cost-report 25 ci '*Upgrade*IT,PeersIT' ;;
     upgrades-sample) sample cost-report 'UpgradeIT#reportsTheChangeInCost' ;;
+    junit-sample) message_cost 25 ;;
     gradle-plugin-sample) sample gradle-plugin 'PostagePluginIT#checksScenariosAgainstTheirBaseline' ;;
     maven-plugin) require_tests maven -Pall-builds -pl maven-plugin invoker:run ;;
     maven-plugin-sample) require_tests maven -Pall-builds -pl maven-plugin invoker:run -Dinvoker.test=ci-suite ;;
@@ -110,9 +116,11 @@ agent_on_jdk() {
 
 # A user's tests and build run on that JDK, and Postage on its own.
 project_on_jdk() {
-  failsafe junit "$1" '!ci' MessageCostIT "$(test_jvm "$1")"
+  message_cost "$1"
   failsafe cost-report "$1" ci 'CompareMavenIT#failsALongerSearch*'
 }
+
+message_cost() { failsafe junit "$1" ci 'MessageCostIT#countsTheBody*,MessageCostIT#oneMoreArray*' "$(test_jvm "$1")"; }
 
 main_job() {
   local json=$scratch/$current.json screen=$scratch/$current.txt exact
@@ -151,7 +159,11 @@ proven() {
 exact_scenarios() { jq '[.scenarios[] | select(.exact and .steady.instructions.difference > 0)] | length' "$1"; }
 
 # frameworks MODULES [OPTION...]: builds and tests these modules of the folder frameworks, separated by commas.
-frameworks() { require_tests maven -f frameworks/pom.xml -T 1 --fail-at-end -pl "$1" -am verify "${@:2}"; }
+# Two lanes would build the same modules, so they take turns.
+frameworks() {
+  flock 8
+  require_tests maven -f frameworks/pom.xml -T 1 --fail-at-end -pl "$1" -am verify "${@:2}" 8>&-
+} 8>"$scratch/frameworks"
 
 framework_modules() { sed -nE 's|.*<module>(.+)</module>|\1|p' frameworks/pom.xml; }
 

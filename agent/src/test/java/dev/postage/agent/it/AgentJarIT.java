@@ -13,6 +13,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the shaded jar brings into the measured JVM. */
@@ -49,6 +50,7 @@ class AgentJarIT {
         }
     }
 
+    @Tag("ci")
     @Test
     void dependsOnNoLibraryUnderItsOwnName() throws IOException {
         try (JarFile jar = new JarFile(JAR.toFile())) {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The counting rules of {@code calls(Class#method)}. Most tests share one JVM, which counts all the metrics at once. */
 @Tag("each-jdk")
+@Tag("ci")
 class CallsIT {
     private static final List<String> LABELS = Stream.concat(
                     Stream.of(

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An empty or damaged class cache only costs time. */
+@Tag("ci")
 class ClassCacheIT {
     private static final String PROGRAM = "dev.postage.agent.programs.RegexProgram";
     private static final int UNITS = 2;
@@ -51,7 +52,6 @@ class ClassCacheIT {
 
     @Tag("each-jdk")
     @Test
-    @Tag("ci")
     void anEmptyCacheLeavesTheProgramItsIdentityHashCodes() throws IOException {
         ChildRun run = new ChildRun(
                         jdk,
@@ -72,7 +72,6 @@ class ClassCacheIT {
     /** Otherwise the collections would come at other points of the program, and clear other weak references. */
     @Tag("each-jdk")
     @Test
-    @Tag("ci")
     void takingClassesFromAnEarlierCacheAllocatesAsMuchAsInstrumentingThem() throws IOException {
         Path cache = folder.resolve("cache");
         long instrumenting = allocatedBytes(cache);
@@ -99,7 +98,6 @@ class ClassCacheIT {
     }
 
     @Test
-    @Tag("ci")
     void oneCacheServesDifferentDeliveryPoints() throws IOException {
         ChildRun run = ChildRun.ofProgram(jdk, Mode.FIRST_COMPILER, PROGRAM, UNITS)
                 .quick()

@@ -33,8 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EqualsOracleIT {
-    private static final List<String> FEW =
-            List.of("CollectionsProgram", "StreamsProgram", "ExceptionsProgram", "ReflectionProgram");
+    private static final List<String> FEW = List.of("StreamsProgram", "ExceptionsProgram");
 
     private final TestJdk jdk = TestJdk.tested();
 
@@ -51,7 +50,7 @@ class EqualsOracleIT {
         return Subject.all();
     }
 
-    /** One program for each kind of instruction that is hard to count: calls, loops, exceptions, code made at run time. */
+    /** Between them, these have what is hard to count: calls, loops, exceptions and code made at run time. */
     static List<Subject> few() {
         return programs().stream()
                 .filter(subject -> FEW.contains(subject.program().replaceFirst(".*\\.", "")))

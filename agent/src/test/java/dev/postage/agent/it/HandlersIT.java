@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Handlers get rows without any knowledge of the library that calls them. The names of lambda classes depend on the JDK. */
+@Tag("ci")
 class HandlersIT {
 
     private static final String PROGRAM = BusShop.class.getName();
@@ -47,7 +48,6 @@ class HandlersIT {
     }
 
     @Tag("each-jdk")
-    @Tag("ci")
     @Test
     void namesALambdaThatIsADeliveryPointAfterItsSource() throws IOException {
         assertThat(rows(",delivery=" + Bus.Listener.class.getName() + "#onMessage"))

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each request gets its own work, on whichever thread that runs. From JDK 21 on, the server uses virtual threads. */
+@Tag("ci")
 class RequestsIT {
 
     private static final int REQUESTS = 16 * 3;
@@ -78,7 +79,6 @@ class RequestsIT {
     }
 
     @Tag("each-jdk")
-    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {",tree=on", ",requests=threads"})
     void listsEachRowAsAThread(String option) throws IOException {
@@ -96,7 +96,6 @@ class RequestsIT {
                         .containsEntry(ServiceCounts.THREAD_PREFIX + test.sourceName(), instructions(test)));
     }
 
-    @Tag("ci")
     @Test
     void givesNoRowToTheCallbackOfARequestFromBeforeTheLoad() throws IOException {
         String request = "-Dsnapshot.request=" + SnapshotRequest.ROWS.file(folder.resolve("shop.counts"));
@@ -107,7 +106,6 @@ class RequestsIT {
         assertThat(ShopRun.rows(counts)).containsOnlyKeys("GET /defers", "GET /snapshot");
     }
 
-    @Tag("ci")
     @Test
     void limitsTheNumberOfRows() throws IOException {
         assertThat(ShopRun.rows(ShopRun.counts(folder, "-Droutes=1010", "", "1", "1010", "/many/#/")))
@@ -116,7 +114,6 @@ class RequestsIT {
     }
 
     @Tag("each-jdk")
-    @Tag("ci")
     @Test
     void servesThousandsOfRequestsAndThreadsInASmallHeap() throws IOException {
         assertThat(ShopRun.rows(ShopRun.counts(folder, "-Xmx48m", "", "4", "2000", "/stages")))
@@ -124,7 +121,6 @@ class RequestsIT {
     }
 
     @Tag("each-jdk")
-    @Tag("ci")
     @Test
     void countsADeliveryPointThatManyThreadsAreIn() throws IOException {
         RawCounts counts =
@@ -140,7 +136,6 @@ class RequestsIT {
                 .hasSize(1);
     }
 
-    @Tag("ci")
     @Test
     @Timeout(300)
     void leavesItsLastSnapshotWhenKilled() throws IOException, InterruptedException {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A test owns the work that it hands to other threads, even while others use the same pools. */
 @Tag("each-jdk")
+@Tag("ci")
 class ThreadedTestsIT {
     private static final String SUITE = ThreadedSuite.class.getName();
 
@@ -36,7 +37,6 @@ class ThreadedTestsIT {
         check(run(""));
     }
 
-    @Tag("ci")
     @Test
     void doesTheSameWithCallPaths() throws IOException {
         check(run(",tree=on"));

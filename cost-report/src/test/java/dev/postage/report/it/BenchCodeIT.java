@@ -130,6 +130,7 @@ final class BenchCodeIT {
                         """);
     }
 
+    @Tag("ci")
     @Test
     void theTerminationSignalLeavesNoProcessQueueOrFile() throws Exception {
         CommandLineProcess run = CommandLineProcess.start(folder, "bench-code", "--scenario", "hanging");

@@ -33,7 +33,15 @@ final class CountIT {
         return words.toArray(String[]::new);
     }
 
+    @Test
+    void failsAProgramThatBreaksALimit() throws Exception {
+        CommandLineRun run =
+                count("heavier", "--at", "12,24", "--delivery", POINT, "--no-lines", "--limit", "*:objects<=1");
+        assertThat(run.ends(3).out()).contains("each message allocates 2 objects, but the limit is 1.0");
+    }
+
     /** In a process of its own, whose two streams are told apart. */
+    @Tag("ci")
     @Test
     void countsAnObjectOf32BytesPerMessage() throws Exception {
         // which also calls itself as often as the stack of a JVM without the agent allows
@@ -54,6 +62,7 @@ final class CountIT {
                 .doesNotContain("handled");
     }
 
+    @Tag("ci")
     @Test
     void findsOneMoreObjectThanInTheBaseline() throws Exception {
         count("plain", "--at", "12,24", "--delivery", POINT, "--save-baseline", "main")
@@ -85,6 +94,7 @@ final class CountIT {
         assertThat(report.at("/scenarios/0/verdict").asString()).isEqualTo("pass");
     }
 
+    @Tag("ci")
     @Test
     void reportsAProgramThatFailsWithItsLastLines() throws Exception {
         CommandLineRun run = count("broken").ends(1);

@@ -111,6 +111,7 @@ final class FlameIT {
 
     @Tag("each-jdk")
     @Tag("not-on-17")
+    @Tag("ci")
     @Test
     void showsEachPathWithWhatItCostOnJava25() throws Exception {
         flame(

@@ -22,10 +22,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Watches a running service, and takes snapshots of it. */
+@Tag("ci")
 final class LiveServiceIT {
     private static final String CALLS = "calls(" + Shop.class.getName() + "#work)";
 

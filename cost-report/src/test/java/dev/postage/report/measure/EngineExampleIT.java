@@ -9,12 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the example in the reference's page on the API. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("ci")
 final class EngineExampleIT {
     @Test
     void printsTheObjectsOfOneMessage(@TempDir Path folder) throws Exception {

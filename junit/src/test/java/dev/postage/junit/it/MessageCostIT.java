@@ -30,6 +30,14 @@ class MessageCostIT {
     }
 
     @Test
+    void passesWithinItsLimitsOnABuildServer() throws IOException, InterruptedException {
+        Console.Ended ended = Console.onBuildServer(project).run(List.of(), FRAME);
+        assertThat(ended.exitCode()).as(ended.out()).isZero();
+        assertThat(ended.out()).contains("FrameCosts#frame: 19.0 instructions, 1.0 objects, 80.0 bytes per message");
+    }
+
+    @Tag("ci")
+    @Test
     void countsTheBodyOfATest() throws IOException, InterruptedException {
         Console.Ended ended = Console.local(project).run(List.of(), FRAME);
         assertThat(ended.exitCode()).as(ended.out()).isZero();
@@ -40,6 +48,7 @@ class MessageCostIT {
                 .contains("\"exact\" : true");
     }
 
+    @Tag("ci")
     @Test
     void oneMoreArrayBreaksALimit() throws IOException, InterruptedException {
         Console.Ended ended = Console.onBuildServer(project).run(List.of("-Dmore.arrays=1"), FRAME);
