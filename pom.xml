@@ -75,7 +75,6 @@
     <jacoco.version>0.8.16</jacoco.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <jqwik.version>1.10.1</jqwik.version>
     <archunit.version>1.5.1</archunit.version>
     <commonmark.version>0.33.0</commonmark.version>
     <awaitility.version>4.4.1</awaitility.version>
@@ -141,11 +140,6 @@
         <groupId>org.mockito</groupId>
         <artifactId>mockito-core</artifactId>
         <version>5.25.0</version>
-      </dependency>
-      <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik</artifactId>
-        <version>${jqwik.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -278,10 +272,6 @@
               <exclude>**/*$*</exclude>
             </excludes>
             <skipTests>${skip.unit.tests}</skipTests>
-            <systemPropertyVariables>
-              <!-- each JVM writes its own at its end -->
-              <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
-            </systemPropertyVariables>
             <environmentVariables>
               <POSTAGE_CACHE>${test.cache}</POSTAGE_CACHE>
               <POSTAGE_PROGRESS>off</POSTAGE_PROGRESS>

@@ -219,11 +219,6 @@
       <artifactId>commonmark-ext-gfm-tables</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- runs tests in a JVM that is counted -->
     <dependency>
       <groupId>org.junit.platform</groupId>
