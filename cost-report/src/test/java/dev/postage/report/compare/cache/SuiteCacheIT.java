@@ -40,12 +40,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** When the cached counts of a commit are reused. */
+@Tag("ci")
 final class SuiteCacheIT {
     private static final ReportedTest SKIPPED = new ReportedTest("", "StoreTest", "stores");
     private static final SavedSuites SAVED = new SavedSuites(
