@@ -10,7 +10,10 @@ public sealed interface Baseline {
 
     /** The scenario's entry; empty if the baseline has none. */
     default Optional<Recorded> entry() {
-        return this instanceof Present present ? Optional.of(present.recorded()) : Optional.empty();
+        return switch (this) {
+            case Present present -> Optional.of(present.recorded());
+            case Absent _ -> Optional.empty();
+        };
     }
 
     /**

@@ -60,9 +60,10 @@ public record ThroughputRun(BenchSettings settings, List<String> scenarios, Plai
     }
 
     private Testbed start(ThroughputPrograms programs, Broker chosen) throws LaunchException, InterruptedException {
-        RunningBroker broker = chosen instanceof Broker.Own own
-                ? jvm.broker(own.name(), own.broker(), cleanup)
-                : RunningBroker.at(((Broker.Address) chosen).uri());
+        RunningBroker broker = switch (chosen) {
+            case Broker.Own own -> jvm.broker(own.name(), own.broker(), cleanup);
+            case Broker.Address address -> RunningBroker.at(address.uri());
+        };
         ServiceProcess feeder = jvm.client("the feeder", programs.feeder(), broker, cleanup);
         return new Testbed(jvm.client("the consumer", programs.consumer(), broker, cleanup), feeder, broker);
     }

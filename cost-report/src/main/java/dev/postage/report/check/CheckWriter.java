@@ -17,6 +17,7 @@ import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.Verdict;
+import dev.postage.report.verdict.Verdict.Obstacle;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -144,17 +145,27 @@ public record CheckWriter(
 
     /** Whether the cost can serve as a baseline: it is reproducible and complete. */
     private static boolean canBeBaseline(Judged judged) {
-        boolean whole = UncountedReach.inSteadyCost(judged.cost().runs()).isEmpty();
-        return whole && !(judged.verdict() instanceof Verdict.NotExact) && !isPartial(judged.verdict());
+        boolean usable = switch (judged.verdict()) {
+            case Verdict.Pass _, Verdict.Improved _, Verdict.Breach _, Verdict.NoBaseline _, Verdict.Undecided _ ->
+                true;
+            case Verdict.NotExact _ -> false;
+            case Verdict.NotComparable(List<Obstacle> obstacles) ->
+                obstacles.stream().noneMatch(CheckWriter::preventsSaving);
+        };
+        return usable && UncountedReach.inSteadyCost(judged.cost().runs()).isEmpty();
     }
 
-    /** Whether only part of the work was counted. */
-    private static boolean isPartial(Verdict verdict) {
-        return verdict instanceof Verdict.NotComparable not
-                && not.obstacles().stream()
-                        // saving is how the user accepts further excluded classes
-                        .filter(obstacle -> !(obstacle instanceof Verdict.Obstacle.LowerCoverage))
-                        .filter(obstacle -> !(obstacle instanceof Verdict.Obstacle.OutdatedBaseline))
-                        .anyMatch(obstacle -> obstacle.ofAPart() || obstacle instanceof Verdict.Obstacle.StoredState);
+    /** Whether the obstacle means that only part of the work was counted. */
+    private static boolean preventsSaving(Obstacle obstacle) {
+        return switch (obstacle) {
+            case Obstacle.FailedClasses _,
+                    Obstacle.OtherFingerprint _,
+                    Obstacle.OtherUnit _,
+                    Obstacle.OtherMessages _ -> false;
+            // saving is how the user accepts further excluded classes, and renews a baseline
+            case Obstacle.LowerCoverage _, Obstacle.OutdatedBaseline _ -> false;
+            case Obstacle.OtherThreads _, Obstacle.LaterWork _, Obstacle.UnmeasuredMetric _, Obstacle.StoredState _ ->
+                true;
+        };
     }
 }

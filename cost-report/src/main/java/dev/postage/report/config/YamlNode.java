@@ -48,9 +48,10 @@ sealed interface YamlNode permits YamlNode.Text, YamlNode.Items, YamlMapping {
 
     /** Describes this node in an error message. */
     default String kind() {
-        if (this instanceof Text text) {
-            return "the value '" + text.shown() + "'";
-        }
-        return this instanceof Items ? "a list" : "a section";
+        return switch (this) {
+            case Text text -> "the value '" + text.shown() + "'";
+            case Items _ -> "a list";
+            case YamlMapping _ -> "a section";
+        };
     }
 }

@@ -23,7 +23,6 @@ public record Differences(
         List<Finding> findings,
         List<String> benchmarksOverBudget,
         Optional<ShardResult> shard) {
-    private static final Finding.Visitor<Integer> RANK = new Finding.Visitor<>(_ -> 0, _ -> 1, _ -> 2);
 
     public static final Differences NONE = of(List.of(), List.of());
 
@@ -31,9 +30,17 @@ public record Differences(
         jars = List.copyOf(jars);
         notes = List.copyOf(notes);
         findings = findings.stream()
-                .sorted(Comparator.comparing(finding -> finding.visit(RANK)))
+                .sorted(Comparator.comparing(Differences::rank))
                 .toList();
         benchmarksOverBudget = List.copyOf(benchmarksOverBudget);
+    }
+
+    private static int rank(Finding finding) {
+        return switch (finding) {
+            case HotMethod _ -> 0;
+            case QueryFinding _ -> 1;
+            case ChangedMethod _ -> 2;
+        };
     }
 
     /** A comparison in which only jars differ. */

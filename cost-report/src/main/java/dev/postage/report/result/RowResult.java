@@ -34,9 +34,13 @@ public enum RowResult {
 
     /** How a scenario, a cost test or a row of a service ends. */
     public static RowResult of(Result.Entry entry) {
-        if (!(entry instanceof Measured measured)) {
-            return FAILED;
-        }
+        return switch (entry) {
+            case Result.Failure _ -> FAILED;
+            case Measured measured -> ofMeasured(measured);
+        };
+    }
+
+    private static RowResult ofMeasured(Measured measured) {
         return switch (measured.verdict()) {
             case PASS, IMPROVED -> withinLimits(measured);
             case BREACH -> OVER_LIMIT;

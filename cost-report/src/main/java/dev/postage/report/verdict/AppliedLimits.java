@@ -65,12 +65,13 @@ public record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
     }
 
     private static boolean allowsMore(Bound one, Bound other) {
-        if (one instanceof Bound.AtMost here && other instanceof Bound.AtMost there) {
-            return here.value().compareTo(there.value()) > 0;
-        }
-        return one instanceof Bound.Growth here
-                && other instanceof Bound.Growth there
-                && (here.percent().compareTo(there.percent()) > 0
-                        || here.floor().compareTo(there.floor()) > 0);
+        return switch (one) {
+            case Bound.AtMost here ->
+                other instanceof Bound.AtMost there && here.value().compareTo(there.value()) > 0;
+            case Bound.Growth here ->
+                other instanceof Bound.Growth there
+                        && (here.percent().compareTo(there.percent()) > 0
+                                || here.floor().compareTo(there.floor()) > 0);
+        };
     }
 }

@@ -30,16 +30,21 @@ public enum BenchmarkOutcome {
         if (before.isEmpty()) {
             return spins ? SPINS : NEW;
         }
-        if (!(before.get() instanceof Failed old)) {
-            return COMPARED;
-        }
-        if (old.kind() == FailureKind.SPINNING) {
-            return spins ? SPINS : SPUN_AT_BASE;
-        }
-        if (Failed.is(now, FailureKind.JVM_LIMIT) || Failed.is(now, FailureKind.WRONG_DELIVERIES)) {
-            return POSSIBLY_WRONG_JVM;
-        }
-        return now instanceof Failed ? STILL_FAILS : REPAIRED;
+        return switch (before.get()) {
+            case Judged _ -> COMPARED;
+            case Failed old when old.kind() == FailureKind.SPINNING -> spins ? SPINS : SPUN_AT_BASE;
+            case Failed _ -> afterFailure(now);
+        };
+    }
+
+    private static BenchmarkOutcome afterFailure(ScenarioResult now) {
+        return switch (now) {
+            case Judged _ -> REPAIRED;
+            case Failed failed
+            when failed.kind() == FailureKind.JVM_LIMIT || failed.kind() == FailureKind.WRONG_DELIVERIES ->
+                POSSIBLY_WRONG_JVM;
+            case Failed _ -> STILL_FAILS;
+        };
     }
 
     /** Whether the result is reported, and so counts for the exit code. */

@@ -43,11 +43,8 @@ public enum ExitCode {
      * @param ratchet whether improvements have their own exit code
      */
     public static ExitCode of(List<ScenarioResult> results, boolean ratchet) {
-        if (results.stream().anyMatch(Failed.class::isInstance)) {
-            return FAILED;
-        }
-        ExitCode code = mostSevere(
-                results.stream().map(result -> of(((Judged) result).verdict())).toList());
+        List<ExitCode> codes = results.stream().map(ExitCode::of).toList();
+        ExitCode code = codes.contains(FAILED) ? FAILED : mostSevere(codes);
         return code == IMPROVED && !ratchet ? WITHIN_LIMITS : code;
     }
 
@@ -59,16 +56,20 @@ public enum ExitCode {
                 .orElse(WITHIN_LIMITS);
     }
 
+    private static ExitCode of(ScenarioResult result) {
+        return switch (result) {
+            case Failed _ -> FAILED;
+            case Judged judged -> of(judged.verdict());
+        };
+    }
+
     private static ExitCode of(Verdict verdict) {
-        if (verdict instanceof Verdict.Breach) {
-            return LIMIT_BREACHED;
-        }
-        if (verdict instanceof Verdict.NotComparable
-                || verdict instanceof Verdict.NotExact
-                || verdict instanceof Verdict.Undecided
-                || verdict instanceof Verdict.NoBaseline) {
-            return NOT_COMPARABLE;
-        }
-        return verdict instanceof Verdict.Improved ? IMPROVED : WITHIN_LIMITS;
+        return switch (verdict) {
+            case Verdict.Pass _ -> WITHIN_LIMITS;
+            case Verdict.Improved _ -> IMPROVED;
+            case Verdict.Breach _ -> LIMIT_BREACHED;
+            case Verdict.NotComparable _, Verdict.NotExact _, Verdict.Undecided _, Verdict.NoBaseline _ ->
+                NOT_COMPARABLE;
+        };
     }
 }

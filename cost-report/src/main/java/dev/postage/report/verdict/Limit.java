@@ -91,7 +91,10 @@ public record Limit(Measure measure, Bound bound, Origin origin, Optional<Comple
 
     /** Whether a baseline is needed to check it. */
     public boolean needsBaseline() {
-        return bound instanceof Bound.Growth || (complexity.isPresent() && origin instanceof Origin.BuiltIn);
+        return switch (bound) {
+            case Bound.Growth _ -> true;
+            case Bound.AtMost _ -> complexity.isPresent() && origin instanceof Origin.BuiltIn;
+        };
     }
 
     public MetricId metric() {
@@ -100,7 +103,10 @@ public record Limit(Measure measure, Bound bound, Origin origin, Optional<Comple
 
     /** The highest value that it allows, given the baseline's. */
     public Allowance allowance(Amount before) {
-        return bound instanceof Bound.Growth growth ? Allowance.of(growth, before) : Allowance.of((Bound.AtMost) bound);
+        return switch (bound) {
+            case Bound.Growth growth -> Allowance.of(growth, before);
+            case Bound.AtMost atMost -> Allowance.of(atMost);
+        };
     }
 
     /** Checks a value that does not vary, given the baseline's. */

@@ -59,16 +59,17 @@ record Html(String markup) {
     }
 
     private static Html span(Text.Span span) {
-        if (span instanceof Text.Link link) {
-            return text(link.text()).in("a" + attribute("href", link.target()));
-        }
-        if (span instanceof Text.Code code && code.packageLength() > 0) {
-            return breakableAtDots(code.text().substring(0, code.packageLength()))
-                    .in("span class=\"package\"")
-                    .then(breakableAtDots(code.text().substring(code.packageLength())))
-                    .in("code");
-        }
-        return span instanceof Text.Code ? text(span.text()).in("code") : text(span.text());
+        return switch (span) {
+            case Text.Plain(String text) -> text(text);
+            case Text.Link(String text, String target) -> text(text).in("a" + attribute("href", target));
+            case Text.Code(String text, int packageLength)
+            when packageLength > 0 ->
+                breakableAtDots(text.substring(0, packageLength))
+                        .in("span class=\"package\"")
+                        .then(breakableAtDots(text.substring(packageLength)))
+                        .in("code");
+            case Text.Code code -> text(code.text()).in("code");
+        };
     }
 
     static Html breakableAtDots(String name) {

@@ -43,48 +43,35 @@ final class HtmlWriter {
     }
 
     private Html block(Block block, String title) {
-        if (block instanceof Block.Paragraph paragraph) {
-            return toned(paragraph.text(), "p");
-        }
-        if (block instanceof Block.Items list) {
-            return Html.each(list.items(), item -> toned(item, "li")).inBlock("ul");
-        }
-        if (block instanceof Block.Verbatim verbatim) {
-            return Html.each(
-                    verbatim.lines(), line -> Html.text(line).in("code").inBlock("div"));
-        }
-        if (block instanceof Table table) {
-            return HtmlTable.of(table, title, false);
-        }
-        if (block instanceof Block.Labelled labelled) {
-            return labelled(labelled, title);
-        }
-        if (block instanceof Block.Explanation explanation) {
-            return toned(explanation.text(), "p");
-        }
-        if (block instanceof Block.Subsection subsection) {
-            Html content = blocks(subsection.content(), subsection.name()).inBlock("div class=\"subsection\"");
-            return Html.text(subsection.heading().plain()).inBlock("h3").then(content);
-        }
-        if (block instanceof Block.Series series) {
-            return Html.each(series.entries(), entry -> blocks(entry, title));
-        }
-        if (block instanceof Block.Details details) {
-            Html content =
-                    blocks(details.content(), details.name()).inBlock("div" + Html.attribute("id", details.id()));
-            Html summary = Html.text(details.name()).in("h3").inBlock("summary");
-            return summary.then(content).inBlock(details.open() ? "details open" : "details");
-        }
-        if (block instanceof Block.Tabs tabs) {
-            return tabs(tabs.tabs());
-        }
-        if (block instanceof Listings listings) {
-            return HtmlListings.of(listings);
-        }
-        if (block instanceof LineCharts charts) {
-            return HtmlLineChart.of(charts);
-        }
-        return block instanceof Block.BarChart chart ? HtmlBarChart.of(chart) : Html.EMPTY;
+        return switch (block) {
+            case Block.Paragraph(Text text) -> toned(text, "p");
+            case Block.Explanation(Text text) -> toned(text, "p");
+            case Block.Items list ->
+                Html.each(list.items(), item -> toned(item, "li")).inBlock("ul");
+            case Block.Verbatim(List<String> lines) ->
+                Html.each(lines, line -> Html.text(line).in("code").inBlock("div"));
+            case Table table -> HtmlTable.of(table, title, false);
+            case Block.Labelled labelled -> labelled(labelled, title);
+            case Block.Subsection subsection -> subsection(subsection);
+            case Block.Series series -> Html.each(series.entries(), entry -> blocks(entry, title));
+            case Block.Details details -> details(details);
+            case Block.Tabs tabs -> tabs(tabs.tabs());
+            case Listings listings -> HtmlListings.of(listings);
+            case LineCharts charts -> HtmlLineChart.of(charts);
+            case Block.BarChart chart -> HtmlBarChart.of(chart);
+            case Block.Gap _ -> Html.EMPTY;
+        };
+    }
+
+    private Html subsection(Block.Subsection subsection) {
+        Html content = blocks(subsection.content(), subsection.name()).inBlock("div class=\"subsection\"");
+        return Html.text(subsection.heading().plain()).inBlock("h3").then(content);
+    }
+
+    private Html details(Block.Details details) {
+        Html content = blocks(details.content(), details.name()).inBlock("div" + Html.attribute("id", details.id()));
+        Html summary = Html.text(details.name()).in("h3").inBlock("summary");
+        return summary.then(content).inBlock(details.open() ? "details open" : "details");
     }
 
     private Html labelled(Block.Labelled labelled, String title) {

@@ -80,11 +80,15 @@ public final class JUnitXml {
 
     private static TestCase testCase(Entry entry, Result report) {
         String output = TestOutput.render(report.only(entry), true);
-        if (entry instanceof Measured measured) {
-            Outcome outcome = outcome(measured.verdict().exitCode());
-            return new TestCase(entry.name(), outcome, VerdictFormatter.withMovement(measured), output);
-        }
-        return new TestCase(entry.name(), Outcome.ERROR, ((Failure) entry).failure(), output);
+        return switch (entry) {
+            case Measured measured ->
+                new TestCase(
+                        entry.name(),
+                        outcome(measured.verdict().exitCode()),
+                        VerdictFormatter.withMovement(measured),
+                        output);
+            case Failure failed -> new TestCase(entry.name(), Outcome.ERROR, failed.failure(), output);
+        };
     }
 
     private static TestCase testCase(TestSuite suite, Result report) {

@@ -4,6 +4,7 @@ import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.LineCharts;
+import dev.postage.report.document.layout.Listings;
 import dev.postage.report.document.layout.Noun;
 import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Prominence.Display;
@@ -63,44 +64,37 @@ record MarkdownWriter(Abridged abridged, int visibleRows) {
 
     /** Returns an empty string for a block that markdown does not show. */
     String block(Block block) {
-        if (block instanceof Block.Paragraph paragraph) {
-            return line(paragraph.text());
-        }
-        if (block instanceof Block.Explanation explanation) {
-            return line(explanation.text());
-        }
-        if (block instanceof Block.Items list) {
-            return capped(list.items(), list.noun(), items -> join(items, item -> "- " + line(item), ""));
-        }
-        if (block instanceof Block.Verbatim verbatim) {
-            return capped(
-                    verbatim.lines(),
-                    visibleRows * PASTED_LINES_PER_ROW,
-                    new Noun.Plain("line"),
-                    lines -> "```text\n" + String.join("\n", lines) + "\n```\n");
-        }
-        if (block instanceof Block.Series series) {
-            return capped(series.entries(), series.noun(), entries -> join(entries, this::blocks, "\n"));
-        }
-        if (block instanceof Table whole) {
-            Table table = whole.withoutEmptyColumns().withNamesLastIfWiderThan(MAX_LEADING_NAME);
-            String header = header(table);
-            int columns = table.columns();
-            List<Table.Row> rows =
-                    table.rows().stream().filter(row -> !row.isEmpty()).toList();
-            int most = table.noun().equals(Noun.Special.CHANGED_METHOD)
-                    ? Math.min(visibleRows, Block.Series.FEW)
-                    : visibleRows;
-            return capped(rows, most, table.noun(), some -> header + join(some, row -> row(row, columns), ""));
-        }
-        if (block instanceof Block.Labelled labelled) {
-            return (labelled.label().isEmpty() ? "" : line(Text.of(labelled.label())) + "\n")
-                    + blocks(labelled.content());
-        }
-        if (block instanceof Block.Subsection subsection) {
-            return line(subsection.heading()) + "\n" + blocks(subsection.content());
-        }
-        return "";
+        return switch (block) {
+            case Block.Paragraph(Text text) -> line(text);
+            case Block.Explanation(Text text) -> line(text);
+            case Block.Items list ->
+                capped(list.items(), list.noun(), items -> join(items, item -> "- " + line(item), ""));
+            case Block.Verbatim verbatim ->
+                capped(
+                        verbatim.lines(),
+                        visibleRows * PASTED_LINES_PER_ROW,
+                        new Noun.Plain("line"),
+                        lines -> "```text\n" + String.join("\n", lines) + "\n```\n");
+            case Block.Series series ->
+                capped(series.entries(), series.noun(), entries -> join(entries, this::blocks, "\n"));
+            case Table table -> table(table);
+            case Block.Labelled(String label, List<Block> content) ->
+                (label.isEmpty() ? "" : line(Text.of(label)) + "\n") + blocks(content);
+            case Block.Subsection subsection -> line(subsection.heading()) + "\n" + blocks(subsection.content());
+            case Block.Gap _, Block.Details _, Block.Tabs _, Block.BarChart _, LineCharts _, Listings _ -> "";
+        };
+    }
+
+    private String table(Table whole) {
+        Table table = whole.withoutEmptyColumns().withNamesLastIfWiderThan(MAX_LEADING_NAME);
+        String header = header(table);
+        int columns = table.columns();
+        List<Table.Row> rows =
+                table.rows().stream().filter(row -> !row.isEmpty()).toList();
+        int most = table.noun().equals(Noun.Special.CHANGED_METHOD)
+                ? Math.min(visibleRows, Block.Series.FEW)
+                : visibleRows;
+        return capped(rows, most, table.noun(), some -> header + join(some, row -> row(row, columns), ""));
     }
 
     private String blocks(List<Block> blocks) {
@@ -192,7 +186,10 @@ record MarkdownWriter(Abridged abridged, int visibleRows) {
     }
 
     private static String span(Text.Span span) {
-        return span instanceof Text.Plain ? MarkdownEscaper.text(span.text()) : MarkdownEscaper.code(span.text());
+        return switch (span) {
+            case Text.Plain _ -> MarkdownEscaper.text(span.text());
+            case Text.Code _, Text.Link _ -> MarkdownEscaper.code(span.text());
+        };
     }
 
     private static <T> String join(List<T> items, Function<T, String> write, String separator) {

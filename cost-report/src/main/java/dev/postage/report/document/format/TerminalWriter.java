@@ -2,6 +2,8 @@ package dev.postage.report.document.format;
 
 import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.LineCharts;
+import dev.postage.report.document.layout.Listings;
 import dev.postage.report.document.layout.Noun;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
@@ -83,31 +85,40 @@ public final class TerminalWriter {
 
     private void blocks(List<Block> blocks, String indent) {
         for (Block block : screen.blocks(blocks)) {
-            if (block instanceof Block.Paragraph paragraph) {
-                sentence(paragraph.text(), indent);
-            } else if (block instanceof Block.Explanation explanation && explained.add(block)) {
-                sentence(explanation.text(), indent);
-            } else if (block instanceof Block.Items list) {
-                items(list.noun(), list.items(), indent);
-            } else if (block instanceof Block.Verbatim verbatim) {
-                int shown = screen.shown(verbatim.lines().size(), LINE);
-                verbatim.lines().subList(0, shown).forEach(this::line);
-                omitted(verbatim.lines().size() - shown, LINE, indent);
-            } else if (block instanceof Block.Series series) {
-                series(series, indent);
-            } else if (block instanceof Table table) {
-                table(table, indent);
-            } else if (block instanceof Block.Labelled labelled) {
-                if (!labelled.label().isEmpty()) {
-                    sentence(Text.of(labelled.label()), indent);
+            block(block, indent);
+        }
+    }
+
+    private void block(Block block, String indent) {
+        switch (block) {
+            case Block.Paragraph(Text text) -> sentence(text, indent);
+            case Block.Explanation(Text text) -> {
+                if (explained.add(block)) {
+                    sentence(text, indent);
                 }
-                blocks(labelled.content(), indent + INDENT);
-            } else if (block instanceof Block.Subsection subsection) {
+            }
+            case Block.Items list -> items(list.noun(), list.items(), indent);
+            case Block.Verbatim(List<String> lines) -> {
+                int shown = screen.shown(lines.size(), LINE);
+                lines.subList(0, shown).forEach(this::line);
+                omitted(lines.size() - shown, LINE, indent);
+            }
+            case Block.Series series -> series(series, indent);
+            case Table table -> table(table, indent);
+            case Block.Labelled(String label, List<Block> content) -> {
+                if (!label.isEmpty()) {
+                    sentence(Text.of(label), indent);
+                }
+                blocks(content, indent + INDENT);
+            }
+            case Block.Subsection subsection -> {
                 gap();
                 sentence(subsection.heading(), indent);
                 blocks(subsection.content(), indent + INDENT);
-            } else if (block instanceof Block.Gap) {
-                gap();
+            }
+            case Block.Gap _ -> gap();
+            case Block.Details _, Block.Tabs _, Block.BarChart _, LineCharts _, Listings _ -> {
+                // only an HTML page shows these
             }
         }
     }

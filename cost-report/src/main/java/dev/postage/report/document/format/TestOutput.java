@@ -116,13 +116,20 @@ public final class TestOutput {
 
     /** The general advice on obstacles assumes a command line, so tests get their own. */
     private static Stream<String> nextStep(Obstacle obstacle) {
-        if (obstacle instanceof Obstacle.LaterWork) {
-            return Stream.of(
-                    "Make the test wait for this work, or name its method in the 'inside' attribute of @MessageCost.");
-        }
-        return obstacle instanceof Obstacle.FailedClasses || obstacle instanceof Obstacle.OutdatedBaseline
-                ? Stream.empty()
-                : Stream.of("If this change is intended, update the baseline with -Dpostage.cost=save-baseline.");
+        return switch (obstacle) {
+            case Obstacle.LaterWork _ ->
+                Stream.of(
+                        "Make the test wait for this work, or name its method in the 'inside' attribute of @MessageCost.");
+            case Obstacle.FailedClasses _, Obstacle.OutdatedBaseline _ -> Stream.empty();
+            case Obstacle.OtherFingerprint _,
+                    Obstacle.LowerCoverage _,
+                    Obstacle.OtherUnit _,
+                    Obstacle.OtherThreads _,
+                    Obstacle.StoredState _,
+                    Obstacle.OtherMessages _,
+                    Obstacle.UnmeasuredMetric _ ->
+                Stream.of("If this change is intended, update the baseline with -Dpostage.cost=save-baseline.");
+        };
     }
 
     private static String entry(String name, Figures figures) {

@@ -68,10 +68,11 @@ public final class LimitFormatter {
 
     /** The same without the value of an option. */
     public static String briefOrigin(Origin origin) {
-        if (origin instanceof Origin.CommandLine option) {
-            return isAnnotation(option) ? option.text() : "--limit";
-        }
-        return origin instanceof Origin.ConfigurationLine line ? line.file() + ":" + line.line() : "default";
+        return switch (origin) {
+            case Origin.CommandLine option -> isAnnotation(option) ? option.text() : "--limit";
+            case Origin.ConfigurationLine(String file, int line) -> file + ":" + line;
+            case Origin.BuiltIn _ -> "default";
+        };
     }
 
     /** A limit of a test gives its annotation instead of the text of an option. */
@@ -92,13 +93,13 @@ public final class LimitFormatter {
     }
 
     private static String bound(Bound bound, Function<BigDecimal, String> number) {
-        if (bound instanceof Bound.AtMost atMost) {
-            return number.apply(atMost.value());
-        }
-        Bound.Growth growth = (Bound.Growth) bound;
-        BigDecimal percent = growth.percent();
-        String sign = percent.signum() < 0 ? "-" : "+";
-        String floor = growth.floor().signum() == 0 ? "" : "+" + number.apply(growth.floor());
-        return sign + percent.abs().toPlainString() + "%" + floor;
+        return switch (bound) {
+            case Bound.AtMost(BigDecimal value) -> number.apply(value);
+            case Bound.Growth(BigDecimal percent, BigDecimal floor) -> {
+                String sign = percent.signum() < 0 ? "-" : "+";
+                yield sign + percent.abs().toPlainString() + "%"
+                        + (floor.signum() == 0 ? "" : "+" + number.apply(floor));
+            }
+        };
     }
 }

@@ -146,11 +146,13 @@ public final class Profiler {
     private AllocationTimeline run(long messages) throws LaunchException, IOException, InterruptedException {
         begins.accept(messages);
         List<String> options = new ArrayList<>();
-        if (sampler instanceof Sampler.AsyncProfiler profiler) {
-            options.add(profiler.option(event, recording()));
-            options.addAll(FlightRecorderSettings.options(flight(), List.of()));
-        } else {
-            options.addAll(FlightRecorderSettings.options(flight(), event.flightEvents()));
+        switch (sampler) {
+            case Sampler.AsyncProfiler profiler -> {
+                options.add(profiler.option(event, recording()));
+                options.addAll(FlightRecorderSettings.options(flight(), List.of()));
+            }
+            case Sampler.FlightRecorder _ ->
+                options.addAll(FlightRecorderSettings.options(flight(), event.flightEvents()));
         }
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             runner.run(plan, messages, options);
@@ -168,7 +170,10 @@ public final class Profiler {
     }
 
     private Path recording() {
-        return sampler instanceof Sampler.AsyncProfiler ? runner.folder().resolve("sampled.jfr") : flight();
+        return switch (sampler) {
+            case Sampler.AsyncProfiler _ -> runner.folder().resolve("sampled.jfr");
+            case Sampler.FlightRecorder _ -> flight();
+        };
     }
 
     /** Concatenated recordings are a valid recording. */

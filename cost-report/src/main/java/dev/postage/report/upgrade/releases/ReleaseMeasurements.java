@@ -20,7 +20,6 @@ import dev.postage.report.upgrade.libraries.Dependency;
 import dev.postage.report.upgrade.libraries.Repositories;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
-import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.Verdict;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -179,11 +178,11 @@ public final class ReleaseMeasurements {
         ScenarioPlan plan = BenchmarkCase.asRequested(Benchmarks.single(command, meter.session()::note))
                 .called(command.name());
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        ScenarioResult result = meter.measure(plan, printed);
-        if (result instanceof Failed failed) {
-            throw new LaunchException("with " + named(version) + " the program fails: " + failed.reason());
-        }
-        Judged judged = (Judged) result;
+        Judged judged = switch (meter.measure(plan, printed)) {
+            case Judged measured -> measured;
+            case Failed failed ->
+                throw new LaunchException("with " + named(version) + " the program fails: " + failed.reason());
+        };
         if (judged.verdict() instanceof Verdict.NotComparable verdict) {
             List<String> obstacles = verdict.obstacles().stream()
                     .flatMap(obstacle -> IncomparabilityFormatter.lines(obstacle, "").stream())

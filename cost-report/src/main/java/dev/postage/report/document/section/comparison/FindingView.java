@@ -2,7 +2,10 @@ package dev.postage.report.document.section.comparison;
 
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Text;
+import dev.postage.report.result.ChangedMethod;
 import dev.postage.report.result.Finding;
+import dev.postage.report.result.HotMethod;
+import dev.postage.report.result.QueryFinding;
 import dev.postage.report.result.Result;
 import java.util.HashSet;
 import java.util.List;
@@ -29,12 +32,15 @@ public interface FindingView {
 
     /** The same for the kinds of the chosen findings. */
     static List<FindingView> of(Result report, Predicate<Finding> chosen) {
-        Finding.Visitor<FindingView> views = new Finding.Visitor<>(
-                _ -> new HotView(report), _ -> new QueryView(report), _ -> new ChangedMethodView(report));
+
         Set<Class<?>> seen = new HashSet<>();
         return report.findings().stream()
                 .filter(finding -> chosen.test(finding) && seen.add(finding.getClass()))
-                .map(finding -> finding.visit(views))
+                .<FindingView>map(finding -> switch (finding) {
+                    case HotMethod _ -> new HotView(report);
+                    case QueryFinding _ -> new QueryView(report);
+                    case ChangedMethod _ -> new ChangedMethodView(report);
+                })
                 .toList();
     }
 

@@ -55,18 +55,20 @@ public final class HistorySection {
                 .text("largest change");
         for (Result.Entry release : releases.scenarios()) {
             Table.Row row = table.row().text(release.name());
-            if (release instanceof Measured measured) {
-                Amounts steady = measured.steady();
-                row.numbers(
-                                metrics,
-                                metric -> measured.metrics().contains(metric)
-                                        ? Cells.cost(metric, steady.of(metric))
-                                        : "")
-                        .text(ExactnessFormatter.withSpread(measured))
-                        .numbers(instructionGrowth(measured))
-                        .add(Cell.code(largestChange(measured)));
-            } else if (release instanceof Result.Failure failure) {
-                row.add(Cell.text(failure.failure()).spanning(table.header().columns() - 1));
+            switch (release) {
+                case Measured measured -> {
+                    Amounts steady = measured.steady();
+                    row.numbers(
+                                    metrics,
+                                    metric -> measured.metrics().contains(metric)
+                                            ? Cells.cost(metric, steady.of(metric))
+                                            : "")
+                            .text(ExactnessFormatter.withSpread(measured))
+                            .numbers(instructionGrowth(measured))
+                            .add(Cell.code(largestChange(measured)));
+                }
+                case Result.Failure failure ->
+                    row.add(Cell.text(failure.failure()).spanning(table.header().columns() - 1));
             }
         }
         return table;
