@@ -36,7 +36,11 @@ public record StoredDifferences(
         List<QueryFinding> reads = new ArrayList<>();
         List<ChangedMethod> methods = new ArrayList<>();
         for (Finding finding : differences.findings()) {
-            finding.visit(new Finding.Visitor<>(hot::add, reads::add, methods::add));
+            switch (finding) {
+                case HotMethod method -> hot.add(method);
+                case QueryFinding read -> reads.add(read);
+                case ChangedMethod method -> methods.add(method);
+            }
         }
         return new StoredDifferences(
                 differences.jars(),

@@ -279,9 +279,4 @@ public record ChangedMethod(
     public Object identity() {
         return this;
     }
-
-    @Override
-    public <R> R visit(Visitor<R> visitor) {
-        return visitor.changedMethod().apply(this);
-    }
 }

@@ -5,7 +5,6 @@ import dev.postage.report.verdict.accept.Excess;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -13,20 +12,12 @@ import java.util.stream.Stream;
  * exit code and the formats all take the findings as one list. Jackson would write a method whose name starts with
  * {@code is} or {@code get} into the JSON, so none here does.
  *
- * <p>To add a kind, write a record and add it to {@code permits} and to {@code Visitor}. The compiler then asks for a
+ * <p>To add a kind, write a record and add it to {@code permits}. The compiler then asks for a
  * rank in {@code Differences}, a list in {@code StoredDifferences}, which the JSON schema needs too, and a view in
  * {@code FindingView.of}. Add a failing example to {@code FindingTest}, and pass what you find to {@code
  * Findings.addAll}.
  */
 public sealed interface Finding permits HotMethod, QueryFinding, ChangedMethod {
-    /** One function for each kind, so that a new kind does not compile until every visitor handles it. */
-    record Visitor<R>(
-            Function<HotMethod, R> hotMethod,
-            Function<QueryFinding, R> query,
-            Function<ChangedMethod, R> changedMethod) {}
-
-    <R> R visit(Visitor<R> visitor);
-
     /** Whether it fails the comparison. */
     boolean fails();
 

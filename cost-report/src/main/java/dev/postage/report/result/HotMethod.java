@@ -274,11 +274,6 @@ public record HotMethod(
     }
 
     @Override
-    public <R> R visit(Visitor<R> visitor) {
-        return visitor.hotMethod().apply(this);
-    }
-
-    @Override
     public Stream<Excess> excess() {
         return costs.stream().flatMap(cost -> cost.excess().stream());
     }

@@ -81,9 +81,4 @@ public record QueryFinding(
     public boolean needsAttention() {
         return true;
     }
-
-    @Override
-    public <R> R visit(Visitor<R> visitor) {
-        return visitor.query().apply(this);
-    }
 }
