@@ -117,7 +117,7 @@ public final class UsageProbe implements Runnable {
         }
     }
 
-    /** After {@code main} has returned, its native thread goes on under another name, with the same clock. */
+    /** After {@code main} has returned, its native thread continues under another name, with the same clock. */
     private long countedTwiceNs() {
         for (ThreadInfo thread : threads.getThreadInfo(ids)) {
             if (thread != null && thread.getThreadName().equals("DestroyJavaVM")) {

@@ -137,7 +137,7 @@ public final class ContactTracker {
         }
     }
 
-    /** Whether it starts as each part of a JSON Web Token does: with a brace and a quote, in Base64. */
+    /** Whether a text starts as each part of a JSON Web Token does: with a brace and a quote, in Base64. */
     private static boolean isEncodedJson(byte[] text) {
         return text.length > 2 && text[0] == 'e' && text[1] == 'y' && text[2] == 'J';
     }

@@ -6,7 +6,10 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Tells a program's own files (code, resources and temporary files) from those it shares with others. Not thread-safe. */
+/**
+ * Distinguishes a program's own files (code, resources and temporary files) from those it shares with others. Not
+ * thread-safe.
+ */
 final class ProgramFiles {
     private static final Set<String> CONSOLE = Set.of("/dev/null", "/dev/stdout", "/dev/stderr", "NUL");
 

@@ -9,7 +9,7 @@ import net.bytebuddy.jar.asm.Opcodes;
  * class, and the race between them would change the order of identity hash codes. This happens before counting begins.
  */
 final class FinalizerStartPatch extends ClassVisitor {
-    /** Its initialisation starts the finalizer's thread. */
+    /** The class whose initialisation starts the finalizer's thread. */
     static final String STARTER = "java/lang/ref/Finalizer";
 
     private static final String SHARED = "jdk/internal/misc/VM";

@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
  * them, except those that the interpreter has too and a few frequently called native methods.
  */
 final class DisabledIntrinsics {
-    /** These have no bytecode, or a single {@code return} that the caller counts. The JVM needs some of them. */
+    /**
+     * The intrinsics that have no bytecode, or a single {@code return} that the caller counts. The JVM needs some of
+     * them.
+     */
     private static final Pattern NOT_COUNTED = Pattern.compile(
             "_arraycopy|_currentThread|_Object_init|_Continuation_.*|_(Phantom)?Reference_(?!reachabilityFence).*");
 

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Divides the heap into stretches, by allocating a marker between them. Without thread-local buffers, the serial
+ * Divides the heap into segments, by allocating a marker object between them. Without thread-local buffers, the serial
  * collector places each object right after the one before, and a full collection closes the gaps without changing that
  * order. The distance between two markers is therefore what was allocated between them and is still alive.
  *
@@ -22,12 +22,12 @@ final class HeapMarkers {
     private final long markerBytes;
     private final long bytesPerUnit;
 
-    /** The markers that are kept, in their order. */
+    /** The head of the linked list of retained markers, in allocation order. */
     private final Marker first;
 
     private Marker lastKept;
 
-    /** The latest two markers, which enclose the latest stretch. */
+    /** The latest two markers, which enclose the latest segment. */
     private Marker previous;
 
     private Marker latest;
@@ -36,15 +36,15 @@ final class HeapMarkers {
     /** The address at which the program began to allocate after the last collection. */
     private long start;
 
-    /** The start of a stretch. */
+    /** The start of a segment. */
     private static final class Marker {
         Marker next;
         boolean ofAgent;
 
-        /** Null unless the stretch is a sample. */
+        /** The line that allocated the segment; null unless the segment is a sample. */
         StackTraceElement line;
 
-        /** How many of the program's bytes a sample stands for, for each of its own. */
+        /** The number of the program's bytes that each byte of this sample represents. */
         double weight;
     }
 
@@ -52,7 +52,7 @@ final class HeapMarkers {
     HeapMarkers() {
         markerBytes = PostageLayout.size(new Marker());
         housekeeping.collectAndWait();
-        // addresses may be compressed. Another thread can come between two markers, but hardly every time
+        // addresses may be compressed. Take the minimum, because another thread may allocate between two markers
         long units = Long.MAX_VALUE;
         for (int i = 0; i < 10; i++) {
             Marker one = new Marker();
@@ -96,7 +96,7 @@ final class HeapMarkers {
         keep(latest);
     }
 
-    /** In the agent's turn, makes the stretch before it a sample. */
+    /** Marks the program's latest segment as a sample. Call this in the agent's turn. */
     void sample(StackTraceElement line, double weight) {
         previous.line = line;
         previous.weight = weight;
@@ -109,7 +109,7 @@ final class HeapMarkers {
         }
     }
 
-    /** The bytes that anybody has allocated since the last collection. */
+    /** The bytes that the program and the agent have allocated since the last collection. */
     long uncollected() {
         return (latestAddress - start) * bytesPerUnit;
     }

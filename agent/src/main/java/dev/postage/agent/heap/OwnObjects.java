@@ -15,8 +15,9 @@ import java.util.Optional;
 import jdk.internal.misc.Unsafe;
 
 /**
- * Adds up, by type, the objects that Postage itself holds. Most are strings, arrays and collections, which a histogram cannot tell
- * from the program's, and their number depends on the class cache, the snapshots and the threads that have ended.
+ * Adds up, by type, the objects that Postage itself holds. Most are strings, arrays and collections, which a histogram
+ * cannot distinguish from the program's, and their number depends on the class cache, the snapshots and the threads
+ * that have ended.
  *
  * <p>The walk starts at static fields and stops at every object that is neither Postage's nor plain data.
  */

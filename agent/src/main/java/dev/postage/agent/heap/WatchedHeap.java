@@ -12,13 +12,13 @@ import java.util.SplittableRandom;
  * allocated count. Not thread-safe; every method may throw an {@link UnsupportedOperationException} with the reason.
  */
 final class WatchedHeap {
-    /** The peak is measured to one part in this many of what the message allocates. */
+    /** The peak's resolution is the message's allocation divided by this number of collections. */
     private static final int COLLECTIONS = 64;
 
     /** About this many allocations have their stack read. */
     private static final int SAMPLES = 2_048;
 
-    /** A collection is forced when the heap has filled by one part in this many, before the JVM starts its own. */
+    /** A collection is forced after allocating the heap size divided by this, before the JVM starts its own. */
     private static final int HEAP_DIVISOR = 16;
 
     private static final StackTraceElement NO_LINE = new StackTraceElement("", "", "", 0);

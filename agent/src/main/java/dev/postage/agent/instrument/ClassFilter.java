@@ -20,8 +20,8 @@ public final class ClassFilter {
     };
 
     /**
-     * These classes and their nested ones switch the current thread. Others with similar names don't, so no prefix is
-     * used.
+     * These classes and their nested ones switch the current thread. Others with similar names don't, so they are
+     * matched exactly.
      */
     private static final List<String> SWITCHING = List.of(
             "java/lang/VirtualThread",
@@ -32,7 +32,7 @@ public final class ClassFilter {
     /** The agent's root package, as the beginning of an internal name. */
     public static final String AGENT = "dev/postage/agent/";
 
-    /** The packages below it that belong to the agent. */
+    /** The packages below {@link #AGENT} that belong to the agent. */
     public static final List<String> PACKAGES = List.of(
             "boot",
             "contact",
@@ -55,7 +55,7 @@ public final class ClassFilter {
 
     private final List<Pattern> userExcluded;
 
-    /** @param userExcluded class name patterns the user named, over names with dots */
+    /** @param userExcluded the patterns of the classes that the user excluded, matched against binary names */
     public ClassFilter(List<Pattern> userExcluded) {
         this.userExcluded = List.copyOf(userExcluded);
     }
@@ -114,7 +114,7 @@ public final class ClassFilter {
         return switch (className) {
             // runs on uninitialised objects; its one instruction is charged to the caller
             case "java/lang/Object" -> name.equals("<init>");
-            // a class of events has these, or inherits the same from here
+            // an event class either has these methods, or inherits them from here
             case "jdk/internal/event/Event" -> UninstrumentedCallee.ofEvent(name, descriptor) > 0;
             // only the patched java.base has it, in place of a native method
             case "java/lang/Class" -> name.equals("hashCode");

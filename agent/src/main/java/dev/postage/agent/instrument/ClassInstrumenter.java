@@ -116,7 +116,10 @@ public final class ClassInstrumenter {
         return instrument(classFile, metrics, Detail.NONE);
     }
 
-    /** Instruments a class in more detail. Lines take counting by call path, and the others take buffers. */
+    /**
+     * Instruments a class in more detail. {@code LINES} needs counting by call path, and the other details need
+     * buffers.
+     */
     public InstrumentedClass instrument(byte[] classFile, ClassMetrics metrics, Detail detail) {
         ClassFileHeader.require(classFile);
         try {
@@ -162,7 +165,7 @@ public final class ClassInstrumenter {
             Optional<MeteredClass> meters,
             SizeFallback fallback) {
         ClassScanner scan = new ClassScanner(deliveries, unit, layout, clock, reader, emitters(reader));
-        // reading frames is slow, and only version 50 leaves it open whether there are any
+        // reading frames is slow, and they are optional only in class files of version 50
         boolean look = reader.readUnsignedShort(VERSION) == Opcodes.V1_6;
         reader.accept(scan, ClassReader.SKIP_DEBUG | (look ? 0 : ClassReader.SKIP_FRAMES));
         ClassWriter writer = new ClassWriter(reader, 0);
@@ -197,10 +200,11 @@ public final class ClassInstrumenter {
     }
 
     /**
-     * Shows a class that is being loaded to the probes, even if it is excluded or comes from the cache.
+     * Lets the probes inspect a class that is being loaded, even if it is excluded or comes from the cache.
      *
      * @param className internal name with slashes
-     * @return the delivery points and {@code inside} methods that may be in the class, as text for its cache key; empty if there are none
+     * @return the delivery points and {@code inside} methods that may be in the class, as text for its cache key; empty
+     *     if there are none
      * @throws InstrumentationException if the class file is unreadable
      */
     public String inspect(String className, byte[] classFile) {

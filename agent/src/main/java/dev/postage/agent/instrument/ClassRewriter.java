@@ -114,7 +114,10 @@ final class ClassRewriter extends ClassVisitor {
                 : next;
     }
 
-    /** A call must be watched before any probe reports what it does. */
+    /**
+     * Puts a {@link RepeatEmitter} before the probes, because a call must be watched before any probe reports what it
+     * does.
+     */
     private MetricEmitter[] withRepeats(MetricEmitter[] probes, MethodPlan plan) {
         boolean ownCode = meters.isPresent() ? meters.get().isMainCode() : lines.isPresent();
         if (!ownCode

@@ -69,7 +69,7 @@ final class ClassScanner extends ClassVisitor {
         return (access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) == 0;
     }
 
-    /** What was learnt about the methods that have code, in the order of the class file. */
+    /** The facts about each method that has code, in the order of the class file. */
     List<MethodFacts> facts() {
         return facts;
     }

@@ -35,12 +35,12 @@ public final class InstrumentedClass {
         this.gaps = List.copyOf(gaps);
     }
 
-    /** Its bytes, not copied. */
+    /** Returns the class file's bytes, without copying them. */
     public byte[] classFile() {
         return classFile;
     }
 
-    /** The same counters with another class file, which has no placeholder. */
+    /** Returns a copy that describes the same counters, but has another class file without a placeholder. */
     public InstrumentedClass describing(byte[] other) {
         return new InstrumentedClass(other, -1, extent, sites, tooLarge, gaps);
     }

@@ -9,10 +9,15 @@ import java.util.Optional;
 
 /** Reports the built-in metrics that are incomplete because a method had no room for their code. Thread-safe. */
 public final class OversizedMethods implements Probe {
-    /** For each metric the alphabetically first such method, so that every run names the same; or null. */
+    /**
+     * For each metric, the alphabetically first method that lacks it, so that every run names the same one; or null.
+     */
     private final String[] methods = new String[BuiltInMetric.COUNT];
 
-    /** Records the gaps of a class, whose name has dots. A method that is not counted at all is reported as such, and spoils no metric. */
+    /**
+     * Records the gaps of a class, given its binary name. A method that is not counted at all is reported as such, and
+     * makes no metric incomplete.
+     */
     public synchronized void add(String className, InstrumentedClass type) {
         List<InstrumentedClass.Gap> gaps = type.gaps();
         for (int i = 0; i < gaps.size(); i++) {

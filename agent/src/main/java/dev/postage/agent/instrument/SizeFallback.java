@@ -37,7 +37,7 @@ final class SizeFallback {
                 || method.handlers + CatchAllHandler.HANDLERS > LIMIT;
     }
 
-    /** Whether the method is counted in that detail. */
+    /** Whether the method is counted by source line or with its callees. */
     boolean splits(String name, String descriptor) {
         return splits && !unsplit.contains(name + descriptor);
     }
@@ -60,7 +60,7 @@ final class SizeFallback {
     /**
      * Takes some code out of a method that has become too long.
      *
-     * @param sites those of the attempt that failed
+     * @param sites the sites of the attempt that failed
      * @return false if there is nothing left to take out
      */
     boolean shrinkMethod(String method, ClassSites sites) {

@@ -1,6 +1,6 @@
 package dev.postage.agent.library;
 
-/** Tells by their names what calls may do besides returning a result. Owners are internal names. Thread-safe. */
+/** Infers from their names what calls may do besides returning a result. Owners are internal names. Thread-safe. */
 public final class CallEffects {
     private static final String SENDING =
             " send publish submit execute schedule signal notify release unpark interrupt ";
@@ -14,12 +14,12 @@ public final class CallEffects {
 
     private CallEffects() {}
 
-    /** Whether it discards the earlier contents of its receiver or an argument. */
+    /** Whether a call discards the earlier contents of its receiver or an argument. */
     public static boolean overwrites(String name) {
         return startsWithAny(name, " clear fill reset ");
     }
 
-    /** Whether it may change or depend on something that cannot be reached from its operands. */
+    /** Whether a call may change or depend on something that cannot be reached from its operands. */
     public static boolean hasHiddenEffect(String owner, String name, boolean isStatic) {
         return owner.contains("ThreadLocal")
                 || owner.endsWith("/Unsafe")
@@ -44,7 +44,7 @@ public final class CallEffects {
         return !ofLanguage && !startsWithAny(name, CHECKS);
     }
 
-    /** Whether it waits, rolls back or changes a file, after which no earlier result need still be valid. */
+    /** Whether a call waits, rolls back or changes a file, after which no earlier result need still be valid. */
     public static boolean isBarrier(String owner, String name) {
         boolean ofFiles = owner.startsWith("java/io/File") || owner.equals("java/nio/file/Files");
         return owner.equals("java/io/FileOutputStream")
@@ -58,25 +58,25 @@ public final class CallEffects {
         return name.contains("Logger") && Scaffolding.isLoggingLibrary(name.replace('.', '/'));
     }
 
-    /** Whether it opens a file or a resource for reading. */
+    /** Whether a call opens a file or a resource for reading. */
     public static boolean opens(String owner, String name) {
         return name.equals("<init>")
                 ? owner.equals("java/io/FileInputStream") || owner.equals("java/io/FileReader")
                 : " getResourceAsStream newInputStream newBufferedReader openStream ".contains(" " + name + " ");
     }
 
-    /** Whether it reads a whole file, with too few instructions to stand out by its cost. */
+    /** Whether a call reads a whole file, with too few instructions to stand out by its cost. */
     public static boolean readsFile(String owner, String name) {
         return owner.equals("java/nio/file/Files") && " readString readAllBytes lines ".contains(" " + name + " ");
     }
 
-    /** Whether it may turn a text into an object. */
+    /** Whether a call may turn a text into an object. */
     public static boolean parses(String name) {
         boolean ofDefinition = name.endsWith("Schema") || name.endsWith("Template") || name.endsWith("Expression");
         return ofDefinition || " <init> create of ".contains(" " + name + " ") || startsWithAny(name, PARSING);
     }
 
-    /** Whether it is too cheap to watch. */
+    /** Whether a call is too cheap to watch. */
     public static boolean isPlumbing(String owner, String name) {
         return owner.equals("java/lang/StringBuilder")
                 || owner.equals("java/util/Iterator")

@@ -8,9 +8,10 @@ import java.util.Map;
 /**
  * Maps the line numbers of a Kotlin class to its source, by the class's source map (JSR 45).
  *
- * <p>The compiler numbers inlined code beyond the end of the file. It counts at the line of its call, which the stratum
- * {@code KotlinDebug} has. A crossinline lambda has no call: it is compiled into a copy of the inline function's class,
- * which names that function's file, and only the stratum {@code Kotlin} says where the lambda was written.
+ * <p>The compiler numbers inlined code beyond the end of the file. Such code is attributed to the line of its call,
+ * which the stratum {@code KotlinDebug} has. A crossinline lambda has no call: it is compiled into a copy of the inline
+ * function's class, which names that function's file, and only the stratum {@code Kotlin} says where the lambda was
+ * written.
  */
 public final class InlinedLines {
     private static final int MAX_DIGITS = 6;
@@ -21,7 +22,8 @@ public final class InlinedLines {
     private String ownFile;
 
     /**
-     * So many lines of the class file, starting with {@code first}. All are at one line, unless they {@code advance}.
+     * A run of {@code count} lines of the class file, starting with {@code first}. All map to one source line, unless
+     * they {@code advance}.
      */
     private record Range(int first, int count, String file, int line, boolean advance) {}
 
@@ -107,7 +109,10 @@ public final class InlinedLines {
         return ownFile;
     }
 
-    /** The file of a line number of the class file; after the folders of its package if the class is in another one. */
+    /**
+     * The source file of a line number in the class file, prefixed with its package's folders if the class is in
+     * another package.
+     */
     public String sourceFile(int line) {
         return rangeOf(line).file();
     }

@@ -9,7 +9,10 @@ import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Finds the method that contains each lambda and {@linkplain #isAspectJBody method body that AspectJ has extracted}, as {@code name.descriptor}. */
+/**
+ * Finds the enclosing method of each lambda, and of each {@linkplain #isAspectJBody body that AspectJ has extracted}.
+ * Methods are written as {@code name.descriptor}.
+ */
 public final class LambdaOwners {
     private static final String BODY = "_aroundBody";
 
@@ -26,7 +29,7 @@ public final class LambdaOwners {
         reader.accept(new Scan(), ClassReader.SKIP_FRAMES);
     }
 
-    /** The owner of a lambda; any other method is its own. */
+    /** Returns the method that encloses a lambda or an extracted body. Any other method is returned itself. */
     public String of(String name, String descriptor) {
         String method = name + "." + descriptor;
         // bounded, because generated lambdas could create each other
@@ -41,12 +44,17 @@ public final class LambdaOwners {
         return creators.containsValue(name + "." + descriptor);
     }
 
-    /** AspectJ gives its own code line 1, and inlined advice the aspect's lines. Both get the body's first line. */
+    /**
+     * Corrects a line number. AspectJ gives generated code line 1, and inlined advice the lines of the aspect; both are
+     * mapped to the first line of the original body.
+     */
     public int line(String method, int line) {
         return line == 1 || method.contains("$advice.") ? bodyLines.getOrDefault(method, line) : line;
     }
 
-    /** Whether AspectJ has moved a method's body, or copied an around advice, into the method of this name. */
+    /**
+     * Whether a method with this name holds a body that AspectJ has extracted, or an around advice that it has inlined.
+     */
     public static boolean isAspectJBody(String name) {
         return name.contains(BODY);
     }
@@ -97,7 +105,10 @@ public final class LambdaOwners {
         }
     }
 
-    /** 3 for {@code Rules$AjcClosure3}, which runs {@code _aroundBody2}; 0 for any other class. */
+    /**
+     * Returns 3 for {@code Rules$AjcClosure3}, which runs {@code _aroundBody2}, and 0 for a class that is not a
+     * closure.
+     */
     private static int closureNumber(String type) {
         int number = 0;
         for (int i = type.indexOf("$AjcClosure"); i >= 0 && i < type.length(); i++) {
@@ -106,7 +117,7 @@ public final class LambdaOwners {
         return number;
     }
 
-    /** As the compilers of Java, Kotlin and Scala name them. */
+    /** Whether a name is one that the Java, Kotlin or Scala compiler gives to a lambda's body. */
     private static boolean isLambda(String name) {
         return name.startsWith("lambda$") || name.contains("$lambda") || name.startsWith("$anonfun$");
     }

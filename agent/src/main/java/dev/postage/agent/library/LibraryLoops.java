@@ -29,11 +29,11 @@ public final class LibraryLoops {
     private LibraryLoops() {}
 
     /**
-     * The frame of the function that a call runs for each element; -1 if the call is no loop.
+     * The frame of the function that a call runs for each element; -1 if the call is not a loop.
      *
      * @param stack the innermost frame first
      * @param caller the index of the frame that makes the call
-     * @param next that of the nearest frame of the main code above it; -1 for none
+     * @param next the index of the nearest frame of the main code above it; -1 for none
      */
     public static int functionBelow(StackTraceElement[] stack, int caller, int next) {
         boolean loops = false;

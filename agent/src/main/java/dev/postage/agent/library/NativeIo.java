@@ -43,7 +43,7 @@ public final class NativeIo {
         return SOCKETS.getOrDefault(className.substring(Math.max(0, className.lastIndexOf(NETTY))), "");
     }
 
-    /** The same as {@link #hidesSockets}, for files. */
+    /** Like {@link #hidesSockets}, for files. */
     public static String hidesFiles(String className) {
         return FILES.getOrDefault(className, "");
     }

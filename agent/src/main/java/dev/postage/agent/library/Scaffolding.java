@@ -59,7 +59,7 @@ public final class Scaffolding {
 
     private static final ClassPattern[] FIXTURE_NAMES = patterns("*Test* *IT *Spec Abstract* *Base* *Support *Fixture");
 
-    /** Those of JUnit 3, Spock, JUnit 4's rules and Jupiter's extensions. */
+    /** The names of set-up methods in JUnit 3, Spock, JUnit 4's rules and Jupiter's extensions. */
     private static final String SET_UP_NAMES = words("""
             setUp tearDown setup cleanup setupSpec cleanupSpec $spock_initializeFields $spock_initializeSharedFields
             before after starting finished beforeAll afterAll beforeEach afterEach

@@ -15,7 +15,7 @@ public final class SeedVisitor extends MethodVisitor {
     /** Instancio takes its seeds from {@code SecureRandom}, which must stay unpredictable. */
     private static final String INSTANCIO = "org/instancio/support/Seeds";
 
-    /** The same as {@code PostageSeeds.UNSEEDED}. */
+    /** Must equal {@code PostageSeeds.UNSEEDED}. */
     private static final double UNSEEDED = Double.MAX_VALUE;
 
     /** The class, a dot, the name and the descriptor. */

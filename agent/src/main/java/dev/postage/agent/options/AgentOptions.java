@@ -35,29 +35,31 @@ import java.util.regex.Pattern;
  * @param treeOfBackground whether the work outside requests has call paths too
  * @param realDate whether the program gets the real date from the start, even with the virtual clock
  * @param contacts where the program's contacts with the outside world are logged; empty if nobody will read them
- * @param isolated whether the JVM halts before it touches anything that another JVM may share; requires {@code
- *     contacts}
+ * @param isolated whether the JVM halts before it touches anything that another JVM may share; requires
+ *     {@code contacts}
  * @param metrics what is counted in addition to instructions, objects and bytes
  * @param workUnderLocks whether to count {@code locks.instructions}
  * @param retained whether to measure the live memory after the last planned delivery, or at exit if none is planned
  * @param dumps the folder that gets a heap dump with each measurement of the live memory
  * @param lines the packages and classes whose call paths are split by source line; {@code -} is the unnamed package
- * @param warmUp how many deliveries end before call paths are told apart; 0 to do so from the start
- * @param iterations the number of messages of a program without a delivery point, if its message loop is to be looked for;
- *     otherwise 0
+ * @param warmUp how many deliveries end before counting by call path begins; 0 to begin at the start
+ * @param iterations the number of messages of a program without a delivery point, if its message loop is to be looked
+ *     for; otherwise 0
  * @param held whether the program only starts once a byte has arrived on standard input
- * @param startupJar where to write the classes that the JVM loaded before the agent, instrumented for later JVMs to start with
+ * @param startupJar where to write the classes that the JVM loaded before the agent, instrumented for later JVMs to
+ *     start with
  * @param requests whether requests get rows
  * @param requestThreads whether snapshots also list each of those rows as a thread
  * @param own the code in which handlers of unknown frameworks get rows; empty if there is none
- * @param snapshotSeconds how often a running service writes its counts; or one of the constants of {@code LiveSnapshots}
+ * @param snapshotSeconds how often a running service writes its counts; or one of the constants of
+ *     {@code LiveSnapshots}
  * @param longTimeouts whether the timeouts of test frameworks are extended
  * @param fixedSeeds whether the random numbers of each test depend only on its name
  * @param skipsFailures whether a test's run has no cost if it ends with an exception
  * @param methods the names of the changed source files, if the project's methods are totalled with their callees
  * @param byLine whether every call in them gets its own cost too, without that of the project's other code
  * @param scaffolding the absolute paths of the folders and jars of other modules that only the tests depend on
- * @param unmetered after how many calls a test that has run no changed file goes on without totalling its methods
+ * @param unmetered after how many calls a test that has run no changed file continues without totalling its methods
  * @param progress the file that names the running test; empty if nobody will read it
  * @param peak present if the peak memory of a message is measured
  */
@@ -119,7 +121,7 @@ public record AgentOptions(
      */
     public String cacheKey(CountingUnit counted) {
         StringBuilder text = new StringBuilder(jdkCacheKey(counted));
-        // they replace the known listeners
+        // delivery points replace the known listeners
         text.append(deliveries.isEmpty() ? "" : ", delivery points");
         appendAnnotations(deliveries, ", ", text);
         appendAnnotations(inside, ", inside ", text);
@@ -157,7 +159,10 @@ public record AgentOptions(
         return tree ? iterations : iterations - iterations / 4;
     }
 
-    /** Buffers only pay off with the optimising compiler, and some options inspect the pages. */
+    /**
+     * Chooses the layout of the counters. Buffers only pay off with the optimising compiler, and some options need
+     * pages.
+     */
     public CounterLayout layout(CountingUnit counted) {
         if (tree) {
             return CounterLayout.PATHS;

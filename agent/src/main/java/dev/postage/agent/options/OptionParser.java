@@ -193,7 +193,7 @@ final class OptionParser {
                 contacts,
                 isolated,
                 extraMetrics(handlers),
-                // only the JVMs that Postage starts have a default limit on it
+                // only the JVMs that Postage starts have a default limit on the work under locks
                 pinned || requests.equals("threads") || metrics.contains(BuiltInMetric.LOCKS_INSTRUCTIONS.label()),
                 retained,
                 dumps,
@@ -229,13 +229,17 @@ final class OptionParser {
     }
 
     /**
-     * A test runner's main class is not the program's own. A service is spared the time that totalling methods takes.
+     * Whether this JVM runs tests: the user has named some, or its main class is not the program's own, as with a test
+     * runner. A service then avoids the overhead of totalling methods.
      */
     private boolean runsTests() {
         return !tests.isEmpty() || OwnCode.of(List.of()).isEmpty();
     }
 
-    /** Whoever names tests or a delivery point for a JVM of their own has said what to count. */
+    /**
+     * Whether to look for the handlers of unknown frameworks. A user who names tests or a delivery point has already
+     * said what to count.
+     */
     private boolean findsHandlers() {
         boolean told = !tests.isEmpty() || (!deliveries.isEmpty() && !requests.equals("threads"));
         return !pinned && (!told || !own.isEmpty());

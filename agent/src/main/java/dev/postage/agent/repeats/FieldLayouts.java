@@ -25,7 +25,7 @@ import net.bytebuddy.jar.asm.Opcodes;
  * and it leaves the caches of each {@code Class} as they were. Thread-safe; callers must be muted.
  */
 public final class FieldLayouts {
-    /** Each field is its offset, followed by this many bits with the first character of its descriptor. */
+    /** A field is encoded as its offset, followed by this many bits that hold the first character of its descriptor. */
     static final int TYPE_BITS = 8;
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -33,14 +33,14 @@ public final class FieldLayouts {
     private static final long LOADER = UNSAFE.objectFieldOffset(Class.class, "classLoader");
     private static final long REFLECTION = UNSAFE.objectFieldOffset(Class.class, "reflectionData");
 
-    /** Fields that only cache what the others say, in the {@link #CACHING_PACKAGES}. */
+    /** The names of the fields in the {@link #CACHING_PACKAGES} that only cache what other fields determine. */
     private static final String CACHES = " hash hashCode keySet entrySet values navigableKeySet stringCache precision"
             + " stringValue offsets string status filePath bitLengthPlusOne hashCodeValue ";
 
     private static final String CACHING_PACKAGES = " java.util java.math java.io java.net sun.nio.fs sun.util.locale ";
     private static final String UNKNOWN = "?";
 
-    /** By name, the classes of each loader. */
+    /** The declared fields by class name, with one entry for each class loader. */
     private static final Map<String, List<Declared>> DECLARED = new HashMap<>();
 
     private static final Layout[] RECENT = new Layout[1 << 12];
@@ -119,7 +119,7 @@ public final class FieldLayouts {
         return known;
     }
 
-    /** A copy, because the program would no longer pay for the name or its hash code. */
+    /** Returns a copy of a class's name, so that the program still pays for computing the name and its hash code. */
     static String nameOf(Class<?> type) {
         Object cached = UNSAFE.getReference(type, NAME);
         String name = String.valueOf(type.getName().toCharArray());

@@ -15,12 +15,15 @@ import java.util.zip.ZipEntry;
 
 /**
  * Chooses the messages of one thread that are watched, and mutes the thread while they are examined. A message is an
- * outermost call of the user's code. In a program, the method must have run a few times, so that it is no main loop.
+ * outermost call of the user's code. In a program, the method must already have run a few times, which rules out a main
+ * loop.
  */
 public final class RepeatWatcher extends PostageRepeats {
     private static final int CALLS_OF_A_LOOP = 3;
 
-    /** The first messages of each method are all watched, and then eight each time that their number doubles. */
+    /**
+     * The number of each method's first messages that are all watched. After that, eight are watched for each doubling.
+     */
     private static final int FIRST_MESSAGES = 24;
 
     /** How many reads of static fields a watched message may make. */
@@ -29,7 +32,7 @@ public final class RepeatWatcher extends PostageRepeats {
     /** How often the outermost method of the current message is on the stack. */
     private int rootDepth;
 
-    /** Only its changes within a watched message matter. */
+    /** The call depth in the user's code. Only its changes within a watched message matter. */
     private int depth;
 
     private int reads;
@@ -224,7 +227,7 @@ public final class RepeatWatcher extends PostageRepeats {
             return;
         }
         WatchedCall call = message.open;
-        // a method that only stores is needed even if the tests have left the same values there
+        // a method whose purpose is to store a value is needed, even if the tests had left the same value there
         boolean isPurpose =
                 kind == STORE && call != null && call.site.has(RepeatedCall.VOID) && depth == call.depth + 1;
         if (isPurpose) {
@@ -258,7 +261,10 @@ public final class RepeatWatcher extends PostageRepeats {
         return path.substring(0, Math.max(0, path.length() - 2));
     }
 
-    /** A device or a file in {@code /proc} has no length, and is never the same twice. */
+    /**
+     * A number that changes with a file's content. A device or a file in {@code /proc} has no length, and gets a new
+     * number each time.
+     */
     private static long versionOf(File file) {
         return file.length() == 0 ? System.nanoTime() : StateDigest.mix(file.length(), file.lastModified());
     }

@@ -8,8 +8,8 @@ import java.nio.Buffer;
 import jdk.internal.misc.Unsafe;
 
 /**
- * Digests what can be reached from some objects, the nearest first. It reads their fields directly, so no code of
- * theirs runs, and none gets a hash code. Not thread-safe; callers must be muted.
+ * Digests the state that is reachable from an object, breadth first. It reads fields directly, so that none of the
+ * objects' code runs and none gets an identity hash code. Not thread-safe; callers must be muted.
  */
 final class StateDigest {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -23,10 +23,10 @@ final class StateDigest {
     /** Grows whenever a digest has to leave something out. */
     int omissions;
 
-    /** A measure of all the work that it has done. */
+    /** The amount of work that all digests so far have taken. */
     long steps;
 
-    /** Unless it is null, the start of the strings and bytes that digests meet is copied here. */
+    /** If not null, receives the beginning of the strings and byte arrays that a digest visits. */
     StringBuilder texts;
 
     private final Object[] queue = new Object[MOST_OBJECTS];
@@ -42,7 +42,7 @@ final class StateDigest {
         return mixed ^ mixed >>> 29;
     }
 
-    /** The object may be null. */
+    /** Returns the digest of an object, which may be null. */
     long of(Object root) {
         hash = 0;
         try {
@@ -131,7 +131,7 @@ final class StateDigest {
         }
     }
 
-    /** The numbers are the type codes of {@code newarray} with the same size. */
+    /** Digests a primitive array. The numbers 8 to 11 are the {@code newarray} type codes for each element size. */
     private void primitives(Object array, int most) {
         int type = array instanceof byte[] || array instanceof boolean[]
                 ? 8

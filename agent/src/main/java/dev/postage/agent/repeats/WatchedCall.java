@@ -22,25 +22,25 @@ final class WatchedCall {
     /** How many of the user's methods were on the stack. */
     final int depth;
 
-    /** Null stands for a primitive too. Empty once the call has begun. */
+    /** The operands, with null in place of each primitive. Empty once the call has begun. */
     Object[] operands = NONE;
 
     /** A digest of the primitive operands. */
     long numbers;
 
-    /** Whether the digests are taken. */
+    /** Whether this call is digested and compared with other calls. */
     boolean compared;
 
-    /** Whether it may parse a text that did not come with the message. */
+    /** Whether the call may parse a text that did not come with the message. */
     boolean parses;
 
-    /** Whether it is, or is part of, a call with the same input as an earlier one. */
+    /** Whether this call, or an enclosing one, has the same input as an earlier call. */
     boolean inRepeat;
 
-    /** That earlier call, or null. */
+    /** The earlier call with the same input, or null. */
     WatchedCall original;
 
-    /** Where its cost goes if it has repeated a query; otherwise null. */
+    /** The tally that gets this call's cost if it has repeated a query; otherwise null. */
     WatchedSite.Tally query;
 
     /** The number of the message's last call that may be watched inside this one. */
@@ -56,13 +56,13 @@ final class WatchedCall {
     /** A digest of the primitive static fields that it read. */
     long statics;
 
-    /** The operands of a call that is compared, with null where {@link #operands} had it. */
+    /** Weak references to the operands of a compared call, with null wherever {@link #operands} had null. */
     private WeakReference<?>[] kept;
 
-    /** Null if it cannot change. */
+    /** The call's result; null if that is immutable. */
     private WeakReference<Object> result;
 
-    // the watcher's running totals when it began
+    // the watcher's running totals when the call began
     int effects;
     int omissions;
     int methods;
@@ -100,7 +100,7 @@ final class WatchedCall {
         result = value == null || value instanceof String ? null : new WeakReference<>(value);
     }
 
-    /** @param atEnd false if the message goes on unwatched */
+    /** @param atEnd false if the message continues, but is no longer watched */
     Outcome checkResult(StateDigest digest, boolean atEnd) {
         Object value = result == null ? null : result.get();
         if (value != null && digest.of(value) != output) {
@@ -117,7 +117,10 @@ final class WatchedCall {
         return hash;
     }
 
-    /** Other objects than values must be identical, because tests often use several that are equal by chance. */
+    /**
+     * Whether two calls had the same input. Objects other than values must be identical, because tests often use
+     * several that happen to be equal.
+     */
     boolean hasInputOf(WatchedCall other) {
         boolean same = input == other.input && operands.length == other.kept.length;
         for (int i = 0; same && i < operands.length; i++) {
@@ -130,7 +133,7 @@ final class WatchedCall {
         return same;
     }
 
-    /** The outermost call around this one that does not enclose the other too; this one if there is none. */
+    /** The outermost enclosing call that does not also enclose {@code other}; this call if there is none. */
     WatchedCall divergingFrom(WatchedCall other) {
         WatchedCall outermost = this;
         while (outermost.caller != null && !outermost.caller.encloses(other)) {

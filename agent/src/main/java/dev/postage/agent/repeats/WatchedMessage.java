@@ -15,9 +15,10 @@ import java.util.List;
  *
  * <ul>
  *   <li>A digest leaves out what lies beyond its limits, in skipped fields or outside the heap. That may have changed,
- *       so one omission during a call rules its site out.
+ *       so one omission during a call disqualifies its site.
  *   <li>Any object may hold much memory, or come to hold it later. Soft references are not cleared when direct memory
- *       runs out, so all references to the program's objects are weak. What has been collected proves nothing.
+ *       runs out, so all references to the program's objects are weak. An object that has been collected proves
+ *       nothing.
  *   <li>The caller may change a result, which could then not be shared. {@link #close} checks each one again.
  * </ul>
  *
@@ -32,10 +33,10 @@ final class WatchedMessage {
     /** The innermost open call, or null. */
     WatchedCall open;
 
-    /** A digest of the arguments of its outermost method. */
+    /** A digest of the arguments of the message's outermost method. */
     long input;
 
-    /** Whether it has waited or changed a file, so that what it read need not be constant. */
+    /** Whether the message has waited or changed a file, so that what it read may not be constant. */
     boolean interrupted;
 
     // running totals
@@ -62,19 +63,22 @@ final class WatchedMessage {
     /** An object from a static field, with its digest when it was read. */
     record Shared(WeakReference<Object> value, long state) {}
 
-    /** An inner call gets only part of what its caller has left, so that a large call cannot hide its own repeat. */
+    /**
+     * Whether the limit on watched calls is reached. An inner call gets only part of its caller's remaining budget, so
+     * that a large call cannot use up the budget for its own repeat.
+     */
     boolean isFull() {
         return calls >= (open == null ? MOST_CALLS : open.lastCall);
     }
 
-    /** Notes an argument of its outermost method: an object, or else a number. */
+    /** Records an argument of the message's outermost method, which is either an object or a number. */
     void takes(Object argument, long number) {
         digest.texts = payload;
         input = StateDigest.mix(input, digest.of(argument) + number);
         digest.texts = null;
     }
 
-    /** The {@link #open} call has all its operands. */
+    /** Called when the {@link #open} call has all its operands. */
     void begin() {
         WatchedCall call = open;
         int first = call.site.has(RepeatedCall.RECEIVER) ? 1 : 0;
@@ -104,7 +108,10 @@ final class WatchedMessage {
         call.release();
     }
 
-    /** Connections that are open side by side may lead to different databases. */
+    /**
+     * Forgets the earlier queries if the connection changes, since two open connections may lead to different
+     * databases.
+     */
     private void noteConnection(WatchedCall call) {
         if (call.site.connects) {
             connection = null;
@@ -128,7 +135,7 @@ final class WatchedMessage {
         call.inRepeat = call.original != null;
     }
 
-    /** The {@link #open} call has returned, and has its cost. */
+    /** Called when the {@link #open} call has returned and its cost is known. */
     void end(Object result, long number) {
         WatchedCall call = open;
         call.statics = statics - call.statics;
@@ -154,7 +161,10 @@ final class WatchedMessage {
         noteLibraryState(call, result);
     }
 
-    /** No operand of the enclosing calls leads to what a logger writes, or to the static fields of a library. */
+    /**
+     * Accounts for state that the operands of the enclosing calls cannot reach: a logger's output, and a library's
+     * static fields.
+     */
     private void noteLibraryState(WatchedCall call, Object result) {
         boolean isVoid = call.site.has(RepeatedCall.VOID);
         if (call.site.has(RepeatedCall.LOGS)) {
@@ -220,7 +230,7 @@ final class WatchedMessage {
         }
     }
 
-    /** The {@link #open} call runs a query, given as the digests of its text and parameters. */
+    /** Records a query of the {@link #open} call, given the digests of its text and parameters. */
     void query(long[] digests) {
         long parameters = 0;
         for (long each : digests) {
@@ -245,28 +255,28 @@ final class WatchedMessage {
         }
     }
 
-    /** A file is opened. Its version is a number that changes with its content. */
+    /** Records that a file is opened. Its version is a number that changes with its content. */
     void opens(String name, long version) {
         if (open != null) {
             open.files = StateDigest.mix(open.files, digest.of(name) + version) | 1;
         }
     }
 
-    /** A check that is made again under a lock is no repeat. */
+    /** Invalidates the earlier calls when a lock is taken, because checking again under a lock is not redundant. */
     void locks() {
         valid = size;
     }
 
-    /** No earlier result need still be valid. */
+    /** Invalidates all earlier calls and queries, whose results may be out of date. */
     void forget() {
         valid = size;
         queries.clear();
     }
 
     /**
-     * Checks whether the results have been changed since.
+     * Checks whether the calls' results have been modified since they were returned.
      *
-     * @param atEnd false if the message goes on unwatched
+     * @param atEnd false if the message continues, but is no longer watched
      */
     void close(boolean atEnd) {
         for (int i = 0; i < size; i++) {

@@ -7,9 +7,9 @@ import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.library.CallEffects;
 import java.util.Arrays;
 
-/** What has been seen of one call in the code, or how often a method began a message. Races only lose a sample. */
+/** The statistics of one call site, or the number of messages that a method has begun. A race only loses a sample. */
 final class WatchedSite {
-    /** A call below this many instructions is not worth passing a result around. */
+    /** A call that takes fewer instructions is too cheap for its result to be worth reusing. */
     static final int CHEAP = 150;
 
     private static final int CALLS_UNTIL_CHEAP = 16;
@@ -22,10 +22,10 @@ final class WatchedSite {
     final String name;
     final int traits;
 
-    /** A hash of the method that it calls. */
+    /** A hash of the called method. */
     final int callee;
 
-    // whether it gets a JDBC connection, or calls a method of one
+    // whether the call gets a JDBC connection, or calls a method of one
     final boolean connects;
     final boolean usesConnection;
 
@@ -33,13 +33,13 @@ final class WatchedSite {
     final Tally queries = new Tally();
     long calls;
 
-    /** How many of those were inside a repeat, whose saving includes them. */
+    /** How many of the {@link #calls} were inside a repeated call, whose saving includes them. */
     long inRepeats;
 
-    /** The work that went into its digests. */
+    /** The number of steps spent on this site's digests. */
     long steps;
 
-    /** Whether it has changed something, or had another result for the same input. */
+    /** Whether a call has had a side effect, or a different result for the same input. */
     boolean spoilt;
 
     /** Whether a result was changed later, and so could not have been shared. */
@@ -53,7 +53,10 @@ final class WatchedSite {
     private final Tally sample = new Tally();
     private final Tally reads = new Tally();
 
-    /** A hash table of the inputs that it has parsed, each followed by its message's; null if it parses nothing. */
+    /**
+     * A hash table of the digests of parsed inputs, each followed by the digest of its message's input; null if the
+     * call parses nothing.
+     */
     private final long[] parsed;
 
     private boolean costly;
@@ -95,7 +98,10 @@ final class WatchedSite {
         this.costly = has(RepeatedCall.OPENS) || connects;
     }
 
-    /** Needs no muting. A method has an empty name. */
+    /**
+     * Finds or creates a site; the caller need not be muted. The name is empty if the site is a method rather than a
+     * call.
+     */
     static WatchedSite of(int classNumber, int number, String name, int traits) {
         WatchedSite known = find(classNumber, number);
         if (known != null) {
@@ -141,14 +147,17 @@ final class WatchedSite {
         sample.add(null, instructions);
     }
 
-    /** Hash tables and filled caches make equal work differ a little. */
+    /** Whether two costs are within 5 %, since hash tables and filled caches make equal work differ a little. */
     static boolean isSameCost(long one, long other) {
         return 20 * Math.abs(one - other) <= one;
     }
 
-    /** Tests reuse sample payloads, so a text that came with the message only counts if it is compiled. */
+    /**
+     * Whether a call may be parsing a text needlessly. Tests reuse sample payloads, so a text that came with the
+     * message only counts if the call compiles it.
+     */
     boolean mayParse(String text, StringBuilder payload) {
-        // only its start is sought, because the rest may be encoded or out of sight
+        // look only for the start of the text, because the rest may be encoded or missing from the payload
         return parsed != null
                 && steps < MOST_STEPS
                 && (name.contains("#compile")

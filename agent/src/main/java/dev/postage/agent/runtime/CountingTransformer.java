@@ -144,7 +144,7 @@ public final class CountingTransformer implements ClassFileTransformer {
         }
     }
 
-    /** The name is null if the class was defined without one. */
+    /** Instruments a class, and reads its name from the class file if it was defined without one. */
     private byte[] instrumentNamed(
             String className, Optional<ClassLoader> loader, ProtectionDomain domain, byte[] classFile, Source source) {
         try {
@@ -262,13 +262,16 @@ public final class CountingTransformer implements ClassFileTransformer {
         } catch (InstrumentationException e) {
             coverage.failed(name, e.getMessage());
         } catch (RuntimeException | Error e) {
-            // includes stack overflow and out of memory: the program goes on, and other classes are still counted
+            // includes stack overflow and out of memory: the program continues, and other classes are still counted
             coverage.failed(name, "it could not be instrumented:  " + e);
         }
         return traced(name, classFile, List.of()).orElse(null);
     }
 
-    /** Makes these methods, or without any the whole class, report who runs them and when; empty if unchanged. */
+    /**
+     * Makes the given methods, or the whole class if there are none, report who runs them and when. Returns empty if
+     * the class is unchanged.
+     */
     private Optional<byte[]> traced(String name, byte[] classFile, List<String> methods) {
         Optional<byte[]> traced = origins.isEmpty() ? Optional.empty() : UncountedCodeTracer.trace(classFile, methods);
         if (traced.isPresent()) {
@@ -330,7 +333,7 @@ public final class CountingTransformer implements ClassFileTransformer {
         return instrumented;
     }
 
-    /** A metric has to know about an excluded class in order to report that it could not count there. */
+    /** Lets the metrics inspect an excluded class, so that they can report that they could not count in it. */
     private void showToMetrics(String className, byte[] classFile) {
         try {
             if (!ClassFilter.isOwn(className)) {
@@ -341,7 +344,7 @@ public final class CountingTransformer implements ClassFileTransformer {
         }
     }
 
-    /** Counted code may still call the native methods of an excluded class. */
+    /** Lets the probes inspect an excluded class, because counted code may still call its native methods. */
     private void showToProbes(String className, byte[] classFile) {
         try {
             if (!ClassFilter.isOwn(className)) {

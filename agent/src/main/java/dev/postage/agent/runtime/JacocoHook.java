@@ -9,7 +9,10 @@ import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Has the JDK call a {@link JacocoTransformer} in place of JaCoCo's own, whenever that is registered. */
+/**
+ * Makes the JDK call a {@link JacocoTransformer} instead of JaCoCo's own transformer, no matter when that is
+ * registered.
+ */
 public final class JacocoHook implements ClassFileTransformer {
     private final Class<?> patched;
 
@@ -28,7 +31,7 @@ public final class JacocoHook implements ClassFileTransformer {
         return found;
     }
 
-    /** The agent's hooks must be in place. */
+    /** Patches the JDK's transformer manager. The agent's hooks must be installed already. */
     public static void install(Instrumentation instrumentation) throws ReflectiveOperationException {
         // loading it would call the patched method
         Class.forName(JacocoTransformer.class.getName());

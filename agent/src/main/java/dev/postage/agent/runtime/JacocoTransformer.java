@@ -24,7 +24,7 @@ final class JacocoTransformer implements ClassFileTransformer {
         this.jacoco = jacoco;
     }
 
-    /** Returns any other transformer as it is. */
+    /** Wraps JaCoCo's transformer, and returns any other transformer unchanged. */
     static Object around(Object transformer) {
         PostageThread state = PostageThreads.mute();
         try {
@@ -71,7 +71,8 @@ final class JacocoTransformer implements ClassFileTransformer {
             PostageProbes.register(array.id, (boolean[]) arguments[0]);
             return marked;
         } catch (ReflectiveOperationException | RuntimeException e) {
-            // as when a method has no room for the marks: the coverage stays right, and the probes are counted
+            // for example if a method has no room for the markers. The coverage stays correct, but the probes are
+            // counted
             return probed;
         }
     }

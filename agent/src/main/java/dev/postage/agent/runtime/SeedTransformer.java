@@ -6,7 +6,9 @@ import dev.postage.agent.library.SeedVisitor;
 import java.lang.instrument.ClassFileTransformer;
 import java.security.ProtectionDomain;
 
-/** Implements the option {@code seeds}. It follows the {@link CountingTransformer}, so that nothing is cached. */
+/**
+ * Implements the option {@code seeds}. It runs after the {@link CountingTransformer}, so its changes are not cached.
+ */
 public final class SeedTransformer implements ClassFileTransformer {
     @Override
     public byte[] transform(

@@ -26,7 +26,9 @@ public record SharedJvm(
         SnapshotRecorder recorder,
         ExitWriter counts,
         InstrumentedClassCache cache) {
-    /** Instrumenting fewer classes again is quicker than writing the whole cache. */
+    /**
+     * The number of new classes from which the cache is saved. Instrumenting fewer again is quicker than writing it.
+     */
     private static final int WORTH_SAVING = 500;
 
     /**
@@ -60,7 +62,7 @@ public record SharedJvm(
         PostageContacts.begin(true);
     }
 
-    /** The test may need a JVM of its own next, which can then reuse them. */
+    /** Saves the class cache, because the test may next need a JVM of its own, which can reuse the classes. */
     private void saveClasses() {
         PostageThread state = PostageThreads.mute();
         try {
@@ -84,7 +86,7 @@ public record SharedJvm(
         }
     }
 
-    /** A delivery point also applies to the direct subtypes of its class. */
+    /** Whether a class is named or is a direct subtype of a named one, since a delivery point applies to both. */
     private static boolean isOrExtends(Class<?> type, List<String> names) {
         for (Class<?> implemented : type.getInterfaces()) {
             if (names.contains(implemented.getName())) {

@@ -1,5 +1,5 @@
 /**
- * What runs beside the program: the transformers that instrument each new class, the callbacks of the boot classes, and the
- * shutdown hook.
+ * The parts of the agent that run alongside the program: the transformers that instrument each new class, the callbacks
+ * of the boot classes, and the shutdown hook.
  */
 package dev.postage.agent.runtime;

@@ -61,7 +61,7 @@ public final class CountingSwitch extends ClassVisitor {
         mv.visitJumpInsn(Opcodes.IFNE, target); // (empty)
     }
 
-    /** Whether it is the method that reads the values of {@code --patch-module} from the system properties. */
+    /** Whether this is the method that reads the values of {@code --patch-module} from the system properties. */
     static boolean readsPatches(String className, String name) {
         return className.equals("jdk/internal/module/ModuleBootstrap") && name.equals("initModulePatcher");
     }

@@ -141,7 +141,7 @@ public final class ClassContext {
         hasMain = true;
     }
 
-    /** Whether it has one. */
+    /** Whether the class has a {@code main} method. */
     public boolean hasMain() {
         return hasMain;
     }
@@ -202,7 +202,7 @@ public final class ClassContext {
         return numberIfKnown(method);
     }
 
-    /** The same for a handler inside a request. */
+    /** Numbers a method that could be a handler inside a request; -1 for any other. */
     int innerHandlerNumber(MethodPlan method) {
         boolean fits = watched
                 && HandlerShape.fitsInRequest(

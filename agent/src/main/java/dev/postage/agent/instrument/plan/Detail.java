@@ -4,21 +4,21 @@ package dev.postage.agent.instrument.plan;
 public enum Detail {
     NONE,
 
-    /** Their cost including callees. */
+    /** The cost of the class's methods, including callees. */
     METHODS,
 
-    /** The same for each of their calls too. */
+    /** The cost of the methods and of each of their calls, including callees. */
     CALLS,
 
     /** Call paths that are split by source line. */
     LINES,
 
-    /** They are test code, so their work is scaffolding. */
+    /** The methods are test code, so their work is scaffolding. */
     TESTS,
 
-    /** They are scaffolding that the main code may call, such as a mock. */
+    /** The methods are scaffolding that the main code may call, such as a mock. */
     SCAFFOLDING,
 
-    /** They are a library's, and count even if scaffolding calls them, as a spy does. */
+    /** The methods are a library's, and count even if scaffolding calls them, as a spy does. */
     PRODUCTION
 }

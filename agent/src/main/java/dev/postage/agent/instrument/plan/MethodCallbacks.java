@@ -31,7 +31,7 @@ public final class MethodCallbacks {
     /** The method's number among those that could be handlers, or -1. */
     private final int handler;
 
-    /** The same for handlers inside a request. */
+    /** The method's number among those that could be handlers inside a request, or -1. */
     private final int innerHandler;
 
     private Optional<MeteredClass.Row> meter = Optional.empty();

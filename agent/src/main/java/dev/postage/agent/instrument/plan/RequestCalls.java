@@ -30,7 +30,7 @@ public final class RequestCalls {
         this.outer = outer;
     }
 
-    /** @param numbers those of the hooks that apply to the method's class */
+    /** @param numbers the numbers of the hooks that apply to the method's class */
     static Optional<RequestCalls> of(MethodPlan plan, boolean startsRow, Hooks hooks, int[] numbers) {
         RequestCalls calls = null;
         for (int number : numbers) {

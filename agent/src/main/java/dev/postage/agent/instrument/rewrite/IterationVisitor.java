@@ -9,7 +9,10 @@ import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Reports each call of a method to {@code PostageLoopFinder}, and each round of those of its loops that call something. */
+/**
+ * Reports to {@code PostageLoopFinder} each call of a method, and each iteration of its loops that contain a call. Any
+ * of these may turn out to be the program's message loop.
+ */
 public final class IterationVisitor extends MethodVisitor {
     private static final String LOOP_FINDER = "dev/postage/agent/boot/PostageLoopFinder";
 
@@ -28,8 +31,8 @@ public final class IterationVisitor extends MethodVisitor {
     }
 
     /**
-     * Returns {@code counting}, wrapped if the class can start a program. Only the JVMs of users have buffers, and they
-     * need no iterations.
+     * Wraps {@code counting} if the class has a {@code main} method. Buffered counting is only used in the JVMs that
+     * users start, which need no iterations, so it is never wrapped.
      *
      * @param uncounted the visitor that {@code counting} writes to
      */

@@ -11,9 +11,9 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * Passes the local variables of a {@code main} method to {@code PostageMainLocals} before it returns or calls {@code System.exit}.
- * It also passes those of each loop that may be the message loop, before the jump back to its head.
- * The stack map frames tell which variables hold a reference there.
+ * Passes the local variables of a {@code main} method to {@code PostageMainLocals} before it returns or calls
+ * {@code System.exit}. It also passes those of each loop that may be the message loop, before the jump back to its
+ * head. The stack map frames show which variables hold a reference there.
  */
 public final class MainLocalsVisitor extends MethodVisitor {
     private static final String KEEPER = "dev/postage/agent/boot/PostageMainLocals";

@@ -41,7 +41,7 @@ public final class Intrinsics {
             "java/lang/Float#valueOf",
             "java/lang/Double#valueOf");
 
-    /** These make calls only in order to throw, and exceptions are always created by bytecode. */
+    /** The methods that make calls only in order to throw. Exceptions are always created by bytecode. */
     private static final Set<String> CALL_TO_THROW = Set.of(
             "java/lang/Class#cast",
             "java/nio/Buffer#checkIndex",
@@ -50,7 +50,7 @@ public final class Intrinsics {
             "jdk/internal/util/Preconditions#checkFromToIndex",
             "jdk/internal/util/Preconditions#checkFromIndexSize");
 
-    /** These branch on the result of an intrinsic, which may differ from that of its bytecode. */
+    /** The methods that branch on the result of an intrinsic, which may differ from that of its bytecode. */
     private static final Set<String> LED_BY_ANSWER = Set.of(
             "jdk/internal/util/ArraysSupport#mismatch",
             "java/math/BigInteger#oddModPow",

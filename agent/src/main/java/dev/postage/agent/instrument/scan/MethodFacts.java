@@ -29,13 +29,13 @@ public final class MethodFacts {
     /** How many of its instructions are calls. */
     public int calls;
 
-    /** Whether it calls, allocates or locks, other than on a straight path to a {@code throw}. */
+    /** Whether the method calls, allocates or locks, other than on a straight path to a {@code throw}. */
     boolean busy;
 
     /** How many of its instructions call {@code System.nanoTime}. */
     public int nanoTimeCalls;
 
-    /** Whether it creates an object. */
+    /** Whether the method creates an object. */
     public boolean creating;
 
     /** The type of polled message to which it casts an object; null if there is none. */
@@ -56,7 +56,7 @@ public final class MethodFacts {
     /** Whether this is a constructor that {@link ConstructorScanner} can't analyse. */
     public boolean thisUnclear;
 
-    /** Whether it has stack map frames; only checked for version 50, where they are optional. */
+    /** Whether the method has stack map frames; only checked for version 50, where they are optional. */
     public boolean framed;
 
     /** Whether the JDK makes the compilers inline it. */
@@ -80,7 +80,7 @@ public final class MethodFacts {
         return targets.isEmpty();
     }
 
-    /** Whether it returns without having called, allocated or locked anything. */
+    /** Whether the method returns without having called, allocated or locked anything. */
     public boolean isLeaf() {
         return !busy && callingLoops.isEmpty();
     }

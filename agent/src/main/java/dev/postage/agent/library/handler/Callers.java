@@ -4,14 +4,15 @@ import dev.postage.agent.library.ClassPrefixes;
 import java.util.List;
 
 /**
- * Tells from its callers whether a method is a handler. Usually it is the outermost own code on a library's thread. If own code has
- * called the library, as it does to subscribe or to poll, a handler is hard to tell from any other callback, so its name must say so.
+ * Infers from its callers whether a method is a handler. Usually it is the outermost own code on a library's thread. If
+ * own code has called the library, as it does to subscribe or to poll, a handler is hard to distinguish from any other
+ * callback, so its name must say so.
  */
 public final class Callers {
 
     private static final ClassPrefixes JDK = new ClassPrefixes(List.of("java", "jdk", "sun", "com.sun"));
 
-    /** These call back to read, write, convert or log an object, or to manage a transaction. */
+    /** The libraries that call back to read, write, convert or log an object, or to manage a transaction. */
     private static final ClassPrefixes HELPERS = new ClassPrefixes(List.of(
             "ch.qos.logback",
             "com.esotericsoftware.kryo",

@@ -98,7 +98,7 @@ final class CreationSites extends ClassVisitor {
         /** The sites whose use is not known yet. */
         private final List<Site> open = new ArrayList<>();
 
-        /** Those that have just been stored in a local variable, whose scope begins at the next label. */
+        /** The sites whose objects have just been stored in a local variable, whose scope begins at the next label. */
         private final List<Site> stored = new ArrayList<>();
 
         private final Map<Label, List<Site>> byScope = new HashMap<>();

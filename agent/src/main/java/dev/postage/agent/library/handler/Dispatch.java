@@ -4,8 +4,8 @@ import dev.postage.agent.library.ClassPrefixes;
 import java.util.List;
 
 /**
- * Tells a handler inside a request from a mere callback. A handler is the outermost own code, or the own code in front
- * of it has passed the request on, as filters, decorators and listeners with an event bus do.
+ * Distinguishes a handler inside a request from a mere callback. A handler is the outermost own code, or the own code
+ * in front of it has passed the request on, as filters, decorators and listeners with an event bus do.
  *
  * @param method the name of the method that is being entered
  * @param previous that of the request's previous handler; empty if there is none

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Tells from its declaration whether a method could be a handler. Only such methods are watched. */
+/** Decides from its declaration whether a method could be a handler. Only such methods are watched. */
 public final class HandlerShape {
 
     private static final int NEVER_CALLED_BACK = Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE | Opcodes.ACC_BRIDGE;

@@ -27,7 +27,7 @@ class Callback extends Hook {
         return new Callback(owner, Role.CREATES_CALLBACK, methods);
     }
 
-    /** These methods work for the request that owns their receiver. */
+    /** Declares methods that work for the request that owns their receiver. */
     static Callback runs(String owner, String... methods) {
         return new Callback(owner, Role.RUNS_CALLBACK, methods);
     }

@@ -19,13 +19,18 @@ public class Hook {
         CALL,
         /** They are called for each polled message that the method takes in hand, with the message as the first argument. */
         MESSAGES,
-        /** Its receiver becomes a callback of the current request: on entry, or at the end of a constructor. */
+        /**
+         * The method's receiver becomes a callback of the current request: on entry, or at the end of a constructor.
+         */
         CREATES_CALLBACK,
-        /** The same, but only until the request finishes. This is cheaper, and suits objects that may go on to serve other requests. */
+        /**
+         * Like the previous constant, but only until the request finishes. This is cheaper, and suits objects that may
+         * later serve other requests.
+         */
         CREATES_CALLBACK_UNTIL_FINISHED,
-        /** It works for the request that owns its receiver, if any. */
+        /** The method works for the request that owns its receiver, if any. */
         RUNS_CALLBACK,
-        /** Its thread serves everyone, even if a request has started it. */
+        /** The method's thread serves everyone, even if a request has started it. */
         EVENT_LOOP
     }
 

@@ -73,7 +73,9 @@ final class JdkHttpServer implements Framework {
         }
     }
 
-    /** Filters may throw, or catch what the handler throws, so only the outermost call of their chain tells the outcome. */
+    /**
+     * Filters may throw, or catch what the handler throws, so only the outermost call of their chain shows the outcome.
+     */
     private static final class Filters extends Hook {
         Filters() {
             super("com/sun/net/httpserver/Filter$Chain", "doFilter");

@@ -14,7 +14,10 @@ final class JmsListeners implements Framework {
     private static final String TEMPORARY = "(temporary)";
     private static final String UNKNOWN = "(no destination)";
 
-    /** Those of {@code MessageListener} and of Spring's {@code SessionAwareMessageListener}. */
+    /**
+     * The descriptors of the listener methods of {@code MessageListener} and of Spring's
+     * {@code SessionAwareMessageListener}.
+     */
     private static final List<String> DESCRIPTORS = List.of(
             "(Ljakarta/jms/Message;)V",
             "(Ljakarta/jms/Message;Ljakarta/jms/Session;)V",

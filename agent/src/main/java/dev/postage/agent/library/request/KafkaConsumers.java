@@ -28,7 +28,7 @@ final class KafkaConsumers implements Framework {
         first.own(message);
     }
 
-    /** A coroutine or a chain of callbacks goes on consuming in a task that the previous record has handed over. */
+    /** A coroutine or a chain of callbacks continues to consume in a task that the previous record has handed over. */
     private static boolean continuesRecord(Call call) {
         return call.ownerOf(call.current()) != Request.NONE;
     }

@@ -15,7 +15,7 @@ enum Amount {
         }
     },
 
-    /** The same for a datagram, which is sent even if it is empty. */
+    /** The call returns the bytes of a datagram, which is sent even if it is empty. */
     DATAGRAM(false) {
         @Override
         void pushBytes(MetricCode code, Call call) {

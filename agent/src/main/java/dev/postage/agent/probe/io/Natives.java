@@ -8,7 +8,10 @@ import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** The native methods of a class. The name doesn't tell: a method that is native in one release is often a wrapper in the next. */
+/**
+ * The native methods of a class. A list of names would not do: a method that is native in one release is often a
+ * wrapper in the next.
+ */
 final class Natives extends ClassVisitor {
     static final Natives NONE = new Natives();
 

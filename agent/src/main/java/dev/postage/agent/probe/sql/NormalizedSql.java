@@ -31,7 +31,7 @@ final class NormalizedSql {
 
         int previous = -1;
 
-        /** Where the comma between them is. */
+        /** The position of the comma between the current element and the one before it. */
         int comma;
 
         Group(Group outer, boolean holdsValues) {

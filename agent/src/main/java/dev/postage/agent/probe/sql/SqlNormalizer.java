@@ -63,7 +63,10 @@ public final class SqlNormalizer {
         return text.endsWith(CUT) ? text : text.concat(CUT);
     }
 
-    /** The hash code keeps statements apart that differ only in the part that is left out. */
+    /**
+     * Shortens a long statement, and appends its hash code to distinguish statements that differ only in the omitted
+     * part.
+     */
     private static String shortened(String text) {
         if (text.length() <= MOST_CHARS) {
             return text;

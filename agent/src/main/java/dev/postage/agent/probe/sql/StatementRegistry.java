@@ -63,7 +63,7 @@ public final class StatementRegistry {
     private synchronized int register(String text) {
         boolean listed = numbers.size() < MOST_TEXTS || numbers.containsKey(text);
         String item = listed ? text : OTHERS;
-        // the others share an item, but a call path must still tell a query from a write
+        // the others share an item, but a call path must still distinguish a query from a write
         SqlKind kind = listed ? SqlKind.UNKNOWN : SqlKind.of(text);
         String name =
                 kind == SqlKind.QUERY ? SqlKind.OTHER_QUERIES : kind == SqlKind.WRITE ? SqlKind.OTHER_WRITES : item;

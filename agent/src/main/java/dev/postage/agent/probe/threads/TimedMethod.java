@@ -29,11 +29,11 @@ final class TimedMethod {
 
     /** How the method shows that it timed out. */
     enum Outcome {
-        /** It returns false, null, or a number that is not positive. */
+        /** On a timeout, the method returns false, null, or a number that is not positive. */
         RESULT,
-        /** It throws a {@code TimeoutException} or {@code SocketTimeoutException}. */
+        /** On a timeout, the method throws a {@code TimeoutException} or {@code SocketTimeoutException}. */
         EXCEPTION,
-        /** It does not, so the time that has passed decides alone. */
+        /** The method gives no sign of a timeout, so only the elapsed time decides. */
         NONE
     }
 

@@ -100,7 +100,10 @@ public final class CopyProbe implements Probe {
                     && (call.owner().startsWith("[") || call.owner().equals("java/lang/Object"));
         }
 
-        /** These two are intrinsics. If their bodies are counted, their own call of {@code arraycopy} counts the bytes. */
+        /**
+         * Whether a call goes to {@code Arrays.copyOf} or {@code copyOfRange} as an uncounted intrinsic. If their
+         * bodies are counted, their own call of {@code arraycopy} counts the bytes.
+         */
         private boolean isUncountedCopyOf(Call call) {
             return outsideIntrinsics
                     && call.owner().equals("java/util/Arrays")

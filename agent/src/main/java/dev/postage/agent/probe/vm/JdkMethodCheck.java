@@ -19,7 +19,7 @@ import net.bytebuddy.jar.asm.ClassReader;
  * Withholds a metric if an untested JDK lacks a method that it is counted at, because the metric would look unchanged.
  * A method is written as {@code java/lang/Thread#start0}, optionally followed by its descriptor.
  *
- * @param release that of the running JDK
+ * @param release the release of the running JDK
  * @param usesFormulas whether this JVM counts with the {@link IntrinsicFormulas}
  */
 public record JdkMethodCheck(int release, boolean usesFormulas) implements Probe {
