@@ -25,7 +25,7 @@ record AgentOption(String word) {
 
     private static final Pattern MOCKING = Pattern.compile("(org\\.mockito|net\\.bytebuddy\\.agent)\\..*");
 
-    /** These would report each message of the measured JVM to their service as a test of its own. */
+    /** The agents that would report each message of the measured JVM to their service as a test of its own. */
     private static final Pattern REPORTING = Pattern.compile("datadog\\..*");
 
     static boolean is(String option) {

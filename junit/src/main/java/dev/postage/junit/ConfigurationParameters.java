@@ -22,7 +22,7 @@ final class ConfigurationParameters {
 
     private ConfigurationParameters() {}
 
-    /** Those that are not system properties, which the measured JVM gets anyway. */
+    /** The configuration parameters, except for system properties, which the measured JVM gets anyway. */
     static Map<String, String> of(ExtensionContext context) {
         Set<String> names = new TreeSet<>();
         try {

@@ -20,7 +20,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * MeasuredTest} would. Static state stays, so the tests can share a Spring context.
  */
 public final class SharedJvm {
-    /** Tells the answers from what the tests print. */
+    /** Distinguishes the JVM's answers from what the tests print. */
     private static final String MARKER = "postage shared JVM: ";
 
     /** The agent's runtime, which only exists in a measured JVM. */

@@ -149,7 +149,7 @@ final class TestRun implements CloseableResource, AutoCloseable {
                 postage.ask(new PostageCommand().withAll("remove", unused)).text());
     }
 
-    /** Whether its test is gone, or no longer has these arguments. */
+    /** Whether a baseline entry's test is gone, or no longer has these arguments. */
     private boolean isUnused(String entry) {
         return obsolete.contains(entry)
                 || labels.entrySet().stream()

@@ -24,7 +24,7 @@ public record BackgroundChange(Recorded before, Recorded now, Measure measure) {
                 || offsetsSaving();
     }
 
-    /** Whether it grew by more than the load on the machine could explain. */
+    /** Whether the background work grew by more than the load on the machine could explain. */
     boolean isCertain() {
         return exceeds(highestExpected(before) + Noise.over(before.figures().messages(), measure.id()));
     }

@@ -122,7 +122,7 @@ public final class Baselines {
     }
 
     /**
-     * The same for the baselines of test suites.
+     * The names of all baselines of test suites, sorted.
      *
      * @throws IOException if the folder cannot be listed
      */

@@ -110,7 +110,7 @@ public final class CallTreeFile {
     }
 
     /**
-     * The same for a file that has been read.
+     * Parses the text of a file of any version.
      *
      * @throws BaselineFormatException as above
      */

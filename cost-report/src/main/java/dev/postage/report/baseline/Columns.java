@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /**
  * How counts are written in a file: {@code 2145 12 360 calls(a.B#c)=2}. The standard metrics have a column each, in the
  * order that the file's {@code columns} line gives. Any other metric is written by name, and only if it is not zero. A
- * {@code metrics} line lists those that were measured, which tells a zero from a metric that was not measured.
+ * {@code metrics} line lists those that were measured, which distinguishes a zero from a metric that was not measured.
  *
  * @param positional the metrics that have a column
  * @param named the other metrics that were measured

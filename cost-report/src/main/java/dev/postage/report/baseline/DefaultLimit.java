@@ -38,7 +38,7 @@ public record DefaultLimit(MetricId metric, BigDecimal percent, BigDecimal floor
         return of(_ -> profile, metrics);
     }
 
-    /** The same if the profile depends on the metric. */
+    /** The limits on these metrics, each from its own profile. */
     static List<DefaultLimit> of(Function<MetricId, LimitProfile> profile, List<MetricId> metrics) {
         List<String> texts = new ArrayList<>();
         for (MetricId metric : metrics) {

@@ -24,8 +24,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides whether two entries differ by more than noise. Built-in metrics can move further than the spread of a few
- * JVMs on one machine suggests.
+ * Decides whether two baseline entries differ by more than noise in one measure.
+ *
+ * <p>Each entry has a range, from the lowest to the highest value that its JVMs counted. A difference is only real if
+ * the <i>gap</i> between the two ranges is larger than the wider range, and no known source of noise explains it. Those
+ * sources are the timing of a service's threads, pipelined requests, small changes in the time estimate, and built-in
+ * metrics that vary, which can move further than a few JVMs on one machine suggest. Background work has its own rule,
+ * in {@link BackgroundChange}.
+ *
+ * @param lower the entry that is assumed to cost less
+ * @param higher the entry that is assumed to cost more
  */
 record Noise(Recorded lower, Recorded higher, Measure measure) {
     /** The work that a thread does each time it runs out of messages. */
@@ -53,7 +61,7 @@ record Noise(Recorded lower, Recorded higher, Measure measure) {
         return lower.highest(measure).difference();
     }
 
-    /** How far the lowest value of the higher entry is above that. */
+    /** How far the lowest value of the higher entry is above {@link #base}. */
     private long gap() {
         return higher.lowest(measure).difference() - base();
     }
@@ -62,7 +70,7 @@ record Noise(Recorded lower, Recorded higher, Measure measure) {
         return entry.highest(measure).difference() - entry.lowest(measure).difference();
     }
 
-    /** The two spreads together. */
+    /** The sum of the widths of both entries' spreads. */
     private long spreads() {
         return lower.spread().width(measure.id()) + higher.spread().width(measure.id());
     }
@@ -95,7 +103,10 @@ record Noise(Recorded lower, Recorded higher, Measure measure) {
         return measure.id().type() == MetricType.SOCKET_ROUND_TRIPS && spreads() > 0;
     }
 
-    /** A service's spread comes from one JVM, and the metrics that its rows do not limit follow the timing of its threads. */
+    /**
+     * Whether the gap is noise in a row of a service. Its spread comes from only one JVM, so a small gap proves
+     * nothing, and the metrics without a default limit depend on the timing of its threads.
+     */
     private boolean isServiceNoise() {
         MetricId metric = measure.id();
         Optional<ServiceRow> row = lower.metadata().serviceRow();
@@ -109,7 +120,10 @@ record Noise(Recorded lower, Recorded higher, Measure measure) {
                 || lower.defaultLimits().stream().map(DefaultLimit::metric).noneMatch(metric::equals);
     }
 
-    /** Work that moved into native code without a price has only left the estimate, not the program. */
+    /**
+     * Whether the estimated time is clearly lower. It does not count if work has moved into native code that has no
+     * price, because that work has only left the estimate, not the program.
+     */
     private boolean isClearlyFaster() {
         double most = higher.lowest(measure).difference() * (100.0 - CLEAR_TIME_PERCENT) / 100;
         long moreUnpriced = lower.quantity(Work.UNPRICED) - higher.quantity(Work.UNPRICED);
@@ -118,8 +132,9 @@ record Noise(Recorded lower, Recorded higher, Measure measure) {
     }
 
     /**
-     * Whether the change dwarfs both spreads, and is nothing that a rare event such as a heartbeat could add to every JVM alike:
-     * either it is a whole number per message, or a large share of a metric that is well above zero.
+     * Whether the gap is far larger than both spreads, and cannot come from a rare event that affects every JVM alike,
+     * such as a heartbeat. It must be either a whole number per message, or a large share of a metric that is well
+     * above zero.
      */
     private boolean isCertain() {
         MetricId metric = measure.id();
@@ -155,7 +170,7 @@ record Noise(Recorded lower, Recorded higher, Measure measure) {
         return measure.id().type().isWaiting() ? entry.highest(measure).difference() : 0;
     }
 
-    /** Whether the entry gives no reason to think that another JVM would count anything else. */
+    /** Whether every JVM can be expected to count the same value of a metric as the entry has. */
     static boolean isExact(Recorded entry, MetricId metric) {
         return !metric.type().isRetained()
                 && entry.spread().width(metric) == 0

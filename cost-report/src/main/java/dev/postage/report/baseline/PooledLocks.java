@@ -24,7 +24,10 @@ public final class PooledLocks {
                 .sum();
     }
 
-    /** Whether this is such a metric and entry, so that no fixed number is a safe limit. */
+    /**
+     * Whether a metric counts locks whose number depends on timing in this entry, so that no fixed number is a safe
+     * limit.
+     */
     public static boolean followsTiming(Recorded entry, MetricId metric) {
         if (metric.type() != MetricType.LOCKS_SHARED && metric.type() != MetricType.LOCKS_READ) {
             return false;

@@ -32,7 +32,7 @@ public record RecordedBreakdown(
         lines = lines.stream().sorted(RecordedLine.ORDER).toList();
     }
 
-    /** The same with the program's own methods and types added up by their stable names. */
+    /** A copy with the program's own methods and types added up by their stable names. */
     RecordedBreakdown withStableNames(OwnCode own) {
         return with(
                 PackageSummary.stableMethods(methods, own), PackageSummary.stableTypes(types, own, Allocation::plus));

@@ -24,8 +24,7 @@ public record SavedRows(
     }
 
     /**
-     * The same in a baseline of this name, with new names for the entries and for the methods that drift is filed
-     * under.
+     * A copy for a baseline of this name, with new names for the entries and for the methods that drift is filed under.
      */
     SavedRows renamed(String baseline, UnaryOperator<String> entryNames, UnaryOperator<String> methodNames) {
         Map<String, String> digests = new HashMap<>();

@@ -79,7 +79,10 @@ final class SuiteFileWriter {
                 + entries.sharedSection();
     }
 
-    /** Those of a test that runs once. If they were those of the majority, one new test could change every line. */
+    /**
+     * The limits that all entries share, which are those of a test that runs once. If they were those of the majority,
+     * one new test could change every line.
+     */
     private static List<DefaultLimit> sharedLimits(SavedSuite suite) {
         List<MetricId> limitedInAll = suite.file().scenarios().values().stream()
                 .map(entry ->

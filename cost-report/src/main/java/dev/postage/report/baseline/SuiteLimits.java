@@ -64,7 +64,10 @@ public final class SuiteLimits {
                         .isPresent();
     }
 
-    /** Whether it counts operations such as SQL statements, of which the same request makes the same number in any run. */
+    /**
+     * Whether a metric counts operations such as SQL statements, of which the same request makes the same number in any
+     * run.
+     */
     public static boolean isOperation(MetricId metric) {
         return metric.type().isBuiltIn()
                 && LimitProfile.STRICT.growth(metric.type()).isPresent();

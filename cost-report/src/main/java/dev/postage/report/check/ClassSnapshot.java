@@ -23,7 +23,7 @@ import java.util.zip.CRC32C;
 final class ClassSnapshot {
     static final ClassSnapshot EMPTY = new ClassSnapshot(Map.of());
 
-    /** Stands among the changed classes for a jar, which may have any of them. */
+    /** Represents a changed jar among the changed classes, since a jar may contain any class. */
     static final String ANY_CLASS = "*";
 
     private static final String ENDING = ".class";

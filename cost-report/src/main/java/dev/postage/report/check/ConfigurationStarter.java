@@ -47,7 +47,7 @@ import java.util.Set;
 public final class ConfigurationStarter {
     private static final String FILE = "postage.yaml";
 
-    /** Where one run took longer, the usual limit of a minute may be too short on a busier machine. */
+    /** If one run took longer than this, the usual limit of a minute may be too short on a busier machine. */
     private static final Duration SLOW = Duration.ofSeconds(15);
 
     private final Session session;

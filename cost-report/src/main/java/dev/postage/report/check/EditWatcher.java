@@ -51,7 +51,7 @@ final class EditWatcher {
         this.cleanup = cleanup;
     }
 
-    /** Begins with a round at once, and goes on until it is interrupted or no longer wanted. */
+    /** Starts a round at once, and continues until the thread is interrupted or {@code wanted} returns false. */
     void run(BooleanSupplier wanted) throws LaunchException, IOException, InterruptedException {
         ClassSnapshot measured = ClassSnapshot.EMPTY;
         latest = latest.next(locations);

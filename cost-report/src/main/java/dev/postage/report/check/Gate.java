@@ -40,11 +40,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * What {@code count} and {@code check} share: measures under the conditions of the baseline, checks the limits, and writes
- * the report.
+ * What {@code count} and {@code check} share: measures under the conditions of the baseline, checks the limits, and
+ * writes the report.
  *
  * @param baseline the baseline to compare with
- * @param limits those of the command line
+ * @param limits the limits of the command line
  * @param ratchet whether an improvement has its own exit code
  */
 public record Gate(

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 final class MemoryGuard implements Thread.UncaughtExceptionHandler {
     private static final long WATCH_MS = 10_000;
 
-    /** With so much of the time spent on collecting garbage, and so much of the heap in use, a command will never end. */
+    /**
+     * A command will never end once garbage collection takes this share of the time, with this share of the heap in
+     * use.
+     */
     private static final int HOPELESS_PERCENT = 95;
 
     private final Thread command = Thread.currentThread();
@@ -49,7 +52,7 @@ final class MemoryGuard implements Thread.UncaughtExceptionHandler {
         }
     }
 
-    /** The serial collector throws no error while it can free a few bytes, which can go on for hours. */
+    /** The serial collector throws no error while it can free a few bytes, which can last for hours. */
     private static void watch(Console console) {
         try {
             // short commands end before this loads the management classes

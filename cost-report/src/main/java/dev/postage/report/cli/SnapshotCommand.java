@@ -155,7 +155,7 @@ final class SnapshotCommand implements Callable<Integer> {
         }
     }
 
-    /** Even an empty text is written, so that the series of earlier JVMs end. */
+    /** Exports the metrics. Even an empty text is written, so that the series of earlier JVMs end. */
     private void export(Map<String, ServiceTotals> jvms) throws IOException {
         if (jvms.isEmpty()) {
             note("there are no metrics, because no JVM has reported a request");

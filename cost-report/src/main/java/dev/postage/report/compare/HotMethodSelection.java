@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Finds the hot methods of a comparison: those that the user has named, and those marked at either commit. */
+/**
+ * Selects the hot methods of a comparison: the methods that the user has named, and those with a {@code postage:hot}
+ * directive at either commit.
+ */
 final class HotMethodSelection {
     private final WorkingCopy repository;
     private final Commit now;
@@ -47,7 +50,7 @@ final class HotMethodSelection {
         }
     }
 
-    /** The change cannot reach such a module, so it was not compiled. */
+    /** Whether a name may refer to a module that was not compiled, because the change cannot affect it. */
     private boolean mayBeInSkippedModule(String name) throws LaunchException, InterruptedException {
         List<String> parts = List.of(name.split("[.$]|(Kt)?#.*", 0));
         return skippedModules
@@ -57,7 +60,10 @@ final class HotMethodSelection {
                         .anyMatch(file -> parts.contains(file.replaceAll(".*/|\\.\\w+$", "")));
     }
 
-    /** Adds the directives of both commits, and warns of today's directives of any kind that have no effect. */
+    /**
+     * Adds the directives of both commits, and returns all hot methods. Warns about current directives of any kind that
+     * have no effect.
+     */
     List<HotPath> withThoseOf(Commit base, SavedSuites before, Edits edits, Consumer<String> notes)
             throws LaunchException, InterruptedException {
         Directives today = directivesAt(repository, now);
@@ -80,13 +86,13 @@ final class HotMethodSelection {
         return finder.paths();
     }
 
-    /** Whether a commit marks any method as hot. */
+    /** Whether a commit has any {@code postage:hot} directive. */
     static boolean areIn(WorkingCopy repository, Commit commit) throws LaunchException, InterruptedException {
         return !HotDirective.in(repository.filesMatching(commit.hash(), Directive.CLUE, Directive.EXTENSIONS))
                 .isEmpty();
     }
 
-    /** The warnings on a commit's directives if no ordinary tests are compared. */
+    /** The warnings about a commit's directives, for a comparison without ordinary tests. */
     static Optional<String> noteWithoutTests(WorkingCopy repository, Commit now)
             throws LaunchException, InterruptedException {
         Directives directives = directivesAt(repository, now);
@@ -97,12 +103,15 @@ final class HotMethodSelection {
         return noteOn(directives);
     }
 
-    /** The warnings share a note, because a report has room for only a few. */
+    /** Joins the warnings into one note, because a report has room for only a few notes. */
     private static Optional<String> noteOn(Directives directives) {
         return directives.warnings().stream().reduce((first, second) -> first + " " + second);
     }
 
-    /** Only changed lines get advice here, so a silencing comment that is not needed may still be right. */
+    /**
+     * Reads a commit's directives. A comparison gives advice only on changed lines, so an unused {@code postage:ignore}
+     * may still be needed, and causes no warning.
+     */
     private static Directives directivesAt(WorkingCopy repository, Commit commit)
             throws LaunchException, InterruptedException {
         Directives directives =

@@ -51,7 +51,7 @@ public record ProjectTests(
             return build.module();
         }
 
-        /** Those of its main code. */
+        /** The class folders of the main code. */
         public List<Path> classFolders() {
             return build.layout().main();
         }

@@ -9,14 +9,14 @@ import java.util.Optional;
 /**
  * The programs that provide scenarios and throughput runs with messages.
  *
- * @param brokers those that start a broker, by name, with the default one first
- * @param feeder the one that fills queues, if there is one
- * @param throughput those that measure throughput, if there are any
+ * @param brokers the programs that start a broker, by name, with the default one first
+ * @param feeder the program that fills queues, if there is one
+ * @param throughput the programs that measure throughput, if there are any
  */
 public record BrokerPrograms(
         Map<String, Program> brokers, Optional<Program> feeder, Optional<ThroughputPrograms> throughput) {
 
-    /** Those of a configuration without brokers. */
+    /** The value for a configuration without brokers. */
     public static final BrokerPrograms NONE = new BrokerPrograms(Map.of(), Optional.empty(), Optional.empty());
 
     public BrokerPrograms {

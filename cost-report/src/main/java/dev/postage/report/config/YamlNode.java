@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /** A YAML value that remembers its position, so that errors can point at it. */
 sealed interface YamlNode permits YamlNode.Text, YamlNode.Items, YamlMapping {
-    /** Where it begins. */
+    /** The position at which this node begins. */
     Position position();
 
     /** Its path from the top, as in {@code scenarios[2].limits}; empty for the whole file. */

@@ -16,7 +16,7 @@ public final class ClosedPipe {
         return seen;
     }
 
-    /** The same stream, with the same exceptions. */
+    /** Wraps a stream, and passes its exceptions on unchanged. */
     public OutputStream watching(OutputStream stream) {
         return new FilterOutputStream(stream) {
             @Override

@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 public final class ExternalInputs {
     private ExternalInputs() {}
 
-    /** Whether it needs only the configuration and this class path: no other file, inherited variable, broker or load. */
+    /**
+     * Whether a scenario needs only the configuration and this class path: no other file, inherited variable, broker or
+     * load.
+     */
     public static boolean isSelfContained(ScenarioPlan plan, String classPath) {
         Program program = plan.sizedProgram();
         Stream<String> values = program.inputs().variables().values().stream().flatMap(Optional::stream);

@@ -85,7 +85,7 @@ public final class Progress implements Steps {
         }
     }
 
-    /** Whether to quote so many lines of a failed program. Many failures must not bury the report. */
+    /** Whether to quote this many lines of a failed program. Many failures must not bury the report. */
     synchronized boolean hasRoomFor(int lines) {
         boolean room = quoted < QUOTED_LINES;
         quoted += lines;

@@ -202,7 +202,7 @@ public final class ResultWriter {
     }
 
     /**
-     * The same for a merged result, whose parts are the rows of the chart.
+     * Writes the job summary and the files of a merged result, whose parts are the rows of the chart.
      *
      * @throws IOException if a file cannot be written; its old content is then unchanged
      */

@@ -15,7 +15,7 @@ public final class RunCounter {
         expected = 0;
     }
 
-    /** Announces a measurement that will probably take so many runs. */
+    /** Announces a measurement that will probably take this many runs. */
     public synchronized void expect(int further) {
         expected = begun + further;
     }

@@ -48,7 +48,7 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) {
         return java(settings.java(), console).home();
     }
 
-    /** The same with another JDK; empty if the user has chosen one. */
+    /** A copy with another JDK; empty if the user has chosen one. */
     public Optional<Session> on(JavaHome jdk) {
         JvmSettings moved = new JvmSettings(
                 settings.mode(),
@@ -110,7 +110,7 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) {
         return report(engine, request, messages, beforeRestart, Optional.empty());
     }
 
-    /** The same with a preview, which gets the results before their source lines are measured. */
+    /** Measures a request with a preview, which gets the results before their source lines are measured. */
     public Report report(
             Engine engine,
             Request request,

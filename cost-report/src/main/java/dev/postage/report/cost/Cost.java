@@ -160,7 +160,7 @@ public record Cost(
         return UncountedWork.onOtherThreads(runs);
     }
 
-    /** Those of the {@link #others()} that do more than housekeeping. */
+    /** The {@linkplain #others() other threads} that do more than housekeeping. */
     public SortedMap<String, Counts> busyOthers() {
         return UncountedWork.beyondHousekeeping(others(), figures);
     }

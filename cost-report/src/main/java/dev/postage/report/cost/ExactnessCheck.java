@@ -104,7 +104,7 @@ final class ExactnessCheck {
         return Optional.empty();
     }
 
-    /** Compares runs of the same size, which come from so many measurements. */
+    /** Compares runs of the same size, which come from the given number of measurements. */
     private static Exactness compareRuns(int measurements, List<Run> runs) {
         long deliveries = runs.getFirst().n();
         Exactness.Comparison comparison =

@@ -167,14 +167,14 @@ public enum LimitProfile {
             objects                  +5%
             """),
 
-    /** These are totals. A baseline does not list them. */
+    /** Limits on the totals of a suite's background threads. A baseline does not list them. */
     SUITE_REMAINDER("a suite's background threads", """
             instructions             +200%+1000000
             objects                  +200%+10000
             bytes                    +200%+20000000
             """),
 
-    /** These are totals. The floors leave room for loading a few more classes. */
+    /** Limits on the totals of startup. The floors leave room for loading a few more classes. */
     STARTUP("startup; such growth is a notice", """
             instructions             +25%+5000000
             objects                  +25%+50000
@@ -231,7 +231,7 @@ public enum LimitProfile {
         return ownGrowth(metric).or(() -> refines.flatMap(base -> base.growth(metric)));
     }
 
-    /** The same without the profile that it refines. */
+    /** The growth that this profile itself allows, ignoring the profile that it refines. */
     public Optional<String> ownGrowth(MetricType metric) {
         return Optional.ofNullable(own.get(metric));
     }

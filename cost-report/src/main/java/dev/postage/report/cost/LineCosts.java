@@ -106,7 +106,7 @@ public record LineCosts(
         return withWaste(found, inefficiencies.hotSpots());
     }
 
-    /** The same with their {@link Inefficiencies#hotSpots}. */
+    /** These lines, with the waste in them and their {@link Inefficiencies#hotSpots}. */
     public LineCosts withWaste(List<Waste> found, Map<String, String> hotSpots) {
         return with(new Inefficiencies(found, hotSpots, inefficiencies.leaks()));
     }

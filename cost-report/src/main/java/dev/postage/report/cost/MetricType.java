@@ -74,7 +74,7 @@ public enum MetricType {
     THREADS_STARTED("threads.started", "threads started", Argument.NONE),
     /** An estimate of the instructions on the program's threads that are not counted. It has a steady value only. */
     BACKGROUND("background.instructions", "instructions on other threads", Argument.NONE),
-    /** The same for the bytes that those threads allocate. */
+    /** An estimate of the bytes that the program's uncounted threads allocate. */
     BACKGROUND_BYTES("background.bytes", "bytes on other threads", Argument.NONE),
     /** Monitors entered and {@code java.util.concurrent} locks acquired, by kind. */
     LOCKS("locks", "locks taken", Argument.NONE),

@@ -26,7 +26,7 @@ public record Peak(long bytes, long error, List<LineCost> lines, Optional<String
         return new Peak(0, 0, List.of(), Optional.of(problem));
     }
 
-    /** The peak as a total over so many messages, like every other metric. */
+    /** The peak as a total over the given number of messages, like every other metric. */
     Counts over(long messages) {
         return METRIC.counts(Math.multiplyExact(bytes, messages));
     }

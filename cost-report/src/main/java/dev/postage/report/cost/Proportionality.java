@@ -9,9 +9,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Lets three runs without a delivery point confirm each other. A disturbance hits one JVM, so it can't leave a method's counts on a
- * straight line through all three. Libraries warm up during their first messages, so the {@link LoopIterations} of the largest
- * run can replace the run of one.
+ * Checks that the counts of three runs without a delivery point grow linearly with the number of messages. Noise
+ * affects a single JVM, so it would move a method's counts off the straight line through all three runs. Libraries warm
+ * up during their first messages, so the {@link LoopIterations} of the largest run can replace the run with one
+ * message.
  */
 public final class Proportionality {
     /** How many runs are compared. */
@@ -28,9 +29,9 @@ public final class Proportionality {
     }
 
     /**
-     * Whether the runs make control runs unnecessary: every method costs the same in the last two, or adds as much per message between
-     * them as between the two before, or as in an iteration of the largest. That must hold for all metrics, because only
-     * control runs would show how much one varies.
+     * Whether the runs make control runs unnecessary. Each method must cost the same in the last two runs, or else its
+     * cost per message between them must equal that between the two runs before, or its cost per iteration in the
+     * largest run. This must hold for all metrics, because only control runs would show how much a metric varies.
      *
      * @param runs two or more, ascending
      */

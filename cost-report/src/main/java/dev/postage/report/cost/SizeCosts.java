@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param predicted the size at which the user wants the cost predicted
  */
 public record SizeCosts(List<SizeSample> samples, Optional<Scaling> scaling, OptionalLong predicted) {
-    /** Those of a scenario without sizes. */
+    /** The value for a scenario without sizes. */
     public static final SizeCosts NONE = new SizeCosts(List.of(), Optional.empty(), OptionalLong.empty());
 
     public SizeCosts {

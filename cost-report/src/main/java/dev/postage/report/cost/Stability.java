@@ -29,7 +29,7 @@ public record Stability(
         return new Stability(found, linearity, repeats, spread, window);
     }
 
-    /** The same with other totals, and with the same change to the other window. */
+    /** A copy with other totals, and with the same change to the other window. */
     Stability changed(List<Figures> totals, Spread range, UnaryOperator<Cost> change) {
         return new Stability(exactness, linearity, totals, range, otherWindow.map(change));
     }

@@ -49,7 +49,7 @@ final class UncountedWork {
         return Collections.unmodifiableSortedMap(others);
     }
 
-    /** Those of these pools that do more than housekeeping. */
+    /** The pools among these that do more than housekeeping. */
     static SortedMap<String, Counts> beyondHousekeeping(SortedMap<String, Counts> pools, Figures figures) {
         TreeMap<String, Counts> busy = new TreeMap<>(pools);
         busy.values().removeIf(counts -> !exceedsHousekeeping(counts, figures));

@@ -53,7 +53,7 @@ public final class OutputFile {
     }
 
     /**
-     * The same for bytes.
+     * Writes bytes to a file.
      *
      * @throws IOException if the file cannot be written
      */

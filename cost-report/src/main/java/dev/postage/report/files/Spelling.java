@@ -38,12 +38,14 @@ public final class Spelling {
                 .orElse("");
     }
 
-    /** The same for a missing file, among those in its folder. */
+    /** A question that suggests the file with the nearest name in a missing file's folder. */
     public static String hint(Path missing) {
         return hint(missing, "");
     }
 
-    /** The same among the files with an ending that the user does not type, such as that of a baseline. */
+    /**
+     * Suggests a similar name among the files with an ending that the user does not type, such as that of a baseline.
+     */
     public static String hint(Path missing, String ending) {
         Path file = missing.toAbsolutePath();
         if (file.getParent() == null) {

@@ -16,13 +16,13 @@ final class Addresses {
     private static final String HOST = "(?:" + NUMERIC_HOST + "|" + NAMED_HOST + ")";
     private static final String PORT = ":\\d{2,5}";
 
-    /** These cannot be anything else. */
+    /** Matches a list of numeric hosts, which cannot be anything but addresses. */
     private static final Pattern CERTAIN = listOf(NUMERIC_HOST + "(?:" + PORT + ")?");
 
-    /** These could also be a user and a PIN. */
+    /** Matches a list of hosts with ports, each of which could also be a user and a PIN. */
     private static final Pattern LIKELY = listOf(HOST + PORT);
 
-    /** These could be anything. */
+    /** Matches a list of host names with optional ports, which could be any other words too. */
     private static final Pattern POSSIBLE = listOf(HOST + "(?:" + PORT + ")?");
 
     private static final Pattern HOST_SETTING =
@@ -30,7 +30,7 @@ final class Addresses {
 
     private static final Pattern PORT_SETTING = Pattern.compile("(.*[^A-Za-z]|-D)?(port|PORT)|.*[a-z]Port|PGPORT");
 
-    /** Its groups are the user information, the path and the parameters. */
+    /** Matches a URL. The groups are the user information, the path and the parameters. */
     private static final Pattern URL = Pattern.compile(
             "[A-Za-z][\\w+:.-]*://(?:(\\S*)@)?" + POSSIBLE.pattern() + "(/[^\\s?;#@]*+)?(?:[?;#]([^\\s@]*+))?");
 

@@ -52,7 +52,7 @@ public record BenchmarkCase(ScenarioPlan plan) {
         return of(plan).map(benchmark -> benchmark.with(LENGTH, AS_REQUESTED)).orElse(plan);
     }
 
-    /** A plan that takes N from an earlier measurement of so many operations, unless it has its N already. */
+    /** A plan that takes N from an earlier measurement of this many operations, unless it has its N already. */
     public static ScenarioPlan following(ScenarioPlan plan, long operations) {
         return of(plan).filter(benchmark -> benchmark.choosesLength() && operations >= 2 * benchmark.operations())
                 .map(benchmark -> benchmark.with(LENGTH, Long.toString(operations / benchmark.operations())))

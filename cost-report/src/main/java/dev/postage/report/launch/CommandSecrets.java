@@ -38,7 +38,7 @@ public final class CommandSecrets {
 
     private static final Pattern VARIABLE = Pattern.compile("(?:(?<!\\\\)\\$\\{?|\\{env:)(\\w+)}?");
 
-    /** Its group is text in single quotes, where a dollar sign starts no variable. */
+    /** Matches quoted text and escapes. The group is text in single quotes, where a dollar sign starts no variable. */
     private static final Pattern QUOTING = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|('[^']*+')|\\\\.");
 
     private static final int MAX_SHOWN_LENGTH = 3;
@@ -53,7 +53,7 @@ public final class CommandSecrets {
                         .anyMatch(CommandSecrets::isWrittenOut);
     }
 
-    /** Those that are written out in the text. */
+    /** The secrets that are written out in the text. */
     public static Set<String> in(String text) {
         String literal = withoutVariables(text);
         Stream<String> named = named(literal, CREDENTIALS.asMatchPredicate().or(Redaction::suggestsSecret));
@@ -94,7 +94,7 @@ public final class CommandSecrets {
                         : "\0");
     }
 
-    /** Those, and the ones in the variables that the command can read. */
+    /** The secrets that are written out in a command, and those in the variables that it can read. */
     static Set<String> in(String text, Map<String, String> environment, Path directory) {
         Secrets inherited = Secrets.inEnvironment(environment, directory);
         VARIABLE.matcher(text)

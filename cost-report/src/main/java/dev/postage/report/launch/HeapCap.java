@@ -45,7 +45,7 @@ public final class HeapCap {
                 .orElse(List.of());
     }
 
-    /** The same for a JVM without Postage's flags. */
+    /** The options that cap the heap of a JVM without Postage's flags. */
     static List<String> ofPlain(Program program, Map<String, String> environment) {
         return megabytes(program, environment)
                 .map(cap -> Math.max(cap, SMALLEST_PLAIN_MB))

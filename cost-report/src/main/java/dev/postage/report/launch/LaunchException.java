@@ -33,7 +33,7 @@ public final class LaunchException extends Exception {
         this(FailureKind.OTHER, sentence, lastLines);
     }
 
-    /** The same for a failure on whose kind a decision depends. */
+    /** Creates an exception with a kind, for failures that code must decide on. */
     public LaunchException(FailureKind kind, String sentence, List<String> lastLines) {
         this(kind, sentence, lastLines, false);
     }

@@ -46,7 +46,7 @@ public record Program(List<String> words, Path directory, Inputs inputs) {
         return filledBy(text -> Sizes.PLACEHOLDER.matcher(text).replaceAll(Long.toString(size)));
     }
 
-    /** Where its classes come from. */
+    /** The program's class path. */
     public ClassPath classPath() {
         Map<String, String> environment = new HashMap<>(inputs.others());
         inputs.variables()

@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells whether a service has started. Its messages never quote a URL, which may hold a secret. */
+/** Checks whether a service has started. Its messages never quote a URL, which may hold a secret. */
 sealed interface Readiness {
 
     /** How long a probe waits for a connection or an answer. */

@@ -199,7 +199,7 @@ public final class RunningService implements AutoCloseable {
         return process.value().handle();
     }
 
-    /** Whether that has exited with code 0. */
+    /** Whether the service's process has exited with code 0. */
     boolean hasSucceeded() throws InterruptedException {
         return !process.value().isAlive()
                 && process.value().await(Duration.ZERO).succeeded();

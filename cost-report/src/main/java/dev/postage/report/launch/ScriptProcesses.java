@@ -17,7 +17,7 @@ record ScriptProcesses(String script, List<ProcessHandle> all) {
     /**
      * The only JVM, or else the one that listens: a launcher may stay alive beside it.
      *
-     * @param ports those that the load may use
+     * @param ports the ports that the load may use
      * @throws LaunchException unless there is exactly one such JVM
      */
     LinuxProcess service(Set<Integer> ports) throws LaunchException {

@@ -45,7 +45,7 @@ public final class Secrets {
     /** A test inherits hundreds of values, and hiding every version and size among them would garble its messages. */
     private static final Pattern COMMONPLACE = Pattern.compile(".{0,5}|\\d+\\.\\d.*");
 
-    /** These name the project, its branches and the machine, which messages must be able to name too. */
+    /** The variables that name the project, its branches and the machine, which messages must be able to name too. */
     private static final Pattern PUBLIC_VARIABLE =
             Pattern.compile("(GITHUB|RUNNER|CI|BUILDKITE|CIRCLE|BITBUCKET|GIT|LC)_.*|(BRANCH|JOB(_BASE)?|HOST|LOG"
                     + "|USER)_?NAME|USER|LANG");

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param predicted the size at which the cost is to be predicted
  */
 public record Sizes(List<Long> values, OptionalLong predicted) {
-    /** Those of a scenario that has no <code>{size}</code>. */
+    /** The value for a scenario that has no <code>{size}</code>. */
     public static final Sizes NONE = new Sizes(List.of(), OptionalLong.empty());
 
     /** The default N. Large messages take long to count, and warm a program up quickly. */

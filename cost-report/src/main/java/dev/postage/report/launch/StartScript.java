@@ -143,7 +143,7 @@ public record StartScript(ChildJvm jvm, ScenarioLauncher launcher, PrintStream c
         }
     }
 
-    /** Those of any measured JVM, and the two by which scripts look for Java. */
+    /** The environment variables of any measured JVM, and the two by which scripts look for Java. */
     private SortedMap<String, String> variables() {
         SortedMap<String, String> variables = JvmEnvironment.measured(jvm.environment());
         variables.put("JAVA_HOME", jvm.java().home().toString());

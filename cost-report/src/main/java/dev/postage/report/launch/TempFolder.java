@@ -44,7 +44,7 @@ public final class TempFolder {
     }
 
     /**
-     * The same with a name of this many characters. A later command cannot recognise it, so only the
+     * Creates a private folder with a name of this many characters. A later command cannot recognise it, so only the
      * {@link OrphanKiller} deletes it after a kill.
      */
     public static Path make(Cleanup cleanup, int length) throws LaunchException {
@@ -101,7 +101,7 @@ public final class TempFolder {
             stop.run();
         } finally {
             postponeTo(Optional.empty());
-            // the killer goes on watching them, in case a thread has not finished
+            // the killer keeps watching them, in case a thread has not finished
             folders.forEach(TempFolder::delete);
         }
     }

@@ -14,7 +14,7 @@ public record UserJdk(Path home) {
     /** The system property in which the launcher passes on its own {@code java.home}. */
     public static final String PROPERTY = "postage.user.java.home";
 
-    /** That of this process. */
+    /** The user's JDK for this process. */
     public static UserJdk current() {
         return new UserJdk(Path.of(System.getProperty(PROPERTY, System.getProperty("java.home"))));
     }

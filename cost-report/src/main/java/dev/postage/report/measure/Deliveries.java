@@ -34,7 +34,10 @@ public record Deliveries(List<Long> counts, boolean oneJvm) {
         return new RunStrategy.Next(deliveries, start, measuresLiveMemory(deliveries));
     }
 
-    /** The collection would change the cold counts, so the first run has none. With only two runs, the second then needs none. */
+    /**
+     * Whether a run measures the live memory. The collection would change the cold counts, so the first run does not.
+     * With only two runs, the second then need not either.
+     */
     private boolean measuresLiveMemory(long deliveries) {
         return counts.size() > 2 && deliveries >= secondLargest();
     }

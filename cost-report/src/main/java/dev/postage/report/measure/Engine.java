@@ -140,7 +140,7 @@ public final class Engine implements AutoCloseable {
         return explaining(listener).lines(plan, cost, classes, owners);
     }
 
-    /** The same for the program's own code. */
+    /** Charges a cost to the source lines of the program's own code. */
     public LineCosts ownLines(ScenarioPlan plan, Cost cost, Owners owners, Listener listener)
             throws InterruptedException {
         return lines(plan, cost, LineMeasurement.ownCode(cost.runs()), owners, listener);

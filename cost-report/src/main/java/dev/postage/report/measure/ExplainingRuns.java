@@ -19,7 +19,9 @@ import java.util.function.Function;
 /** The further runs that explain a cost: its source lines, its cold start and its leaks. A run that fails is a result. */
 record ExplainingRuns(EngineResources resources, Listener listener) {
 
-    /** These runs wait until all scenarios are judged, so that they cannot disturb one. */
+    /**
+     * Makes the explaining runs of programs. They wait until all scenarios are judged, so that they cannot disturb one.
+     */
     List<ScenarioResult> ofPrograms(
             Request request, List<ScenarioResult> results, BiFunction<Cost, List<Limit>, Judged> judge)
             throws InterruptedException {

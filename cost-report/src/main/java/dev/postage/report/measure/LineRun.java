@@ -36,7 +36,10 @@ public enum LineRun {
                 && !judged.comparable().orElseThrow().breakdown().lines().isEmpty();
     }
 
-    /** The result with its lines. They tell the program's growth from that of another platform, so it may be judged again. */
+    /**
+     * Adds the lines to a result. They distinguish the program's growth from a difference between platforms, so the
+     * cost may be judged again.
+     */
     static Judged apply(LineCosts lines, Judged judged, Function<Cost, Judged> judge) {
         return judged.build().isPresent() ? judge.apply(judged.cost().withLines(lines)) : judged.withLines(lines);
     }

@@ -12,7 +12,7 @@ import java.util.List;
  * Counts decide, never the clock, so every machine makes the same choice. Effort is measured in instructions.
  */
 public final class RunBudget {
-    /** About so many instructions are counted in the time that a measured JVM needs to start. */
+    /** About this many instructions are counted in the time that a measured JVM needs to start. */
     public static final long JVM_START = 50_000_000;
 
     /** The effort that N messages may take. Observed: in Jdbi, counting that many instructions by line takes about half a minute. */
@@ -26,7 +26,9 @@ public final class RunBudget {
 
     static final long FEWEST = 2;
 
-    /** A run that takes more than so many budgets is worth avoiding even at the price of another JVM, or of precision. */
+    /**
+     * A run that takes more than this many budgets is worth avoiding even at the price of another JVM, or of precision.
+     */
     private static final long FAR_OVER_FACTOR = 10;
 
     private static final long CLASSES_OF_SMALL_PROGRAM = 1_500;
@@ -34,7 +36,7 @@ public final class RunBudget {
     /** Observed in json-schema-validator: a JVM with 3,700 classes takes four to five times as long as a small one. */
     private static final long EFFORT_PER_CLASS = 70_000;
 
-    /** A sleep passes in real time, in which about so many instructions could be counted. */
+    /** A sleep passes in real time, in which about this many instructions could be counted. */
     private static final long INSTRUCTIONS_PER_MICROSECOND = 100;
 
     /** Clearing or copying memory takes no instructions, but time. */
@@ -110,7 +112,7 @@ public final class RunBudget {
         return Math.max(FEWEST, power);
     }
 
-    /** Whether so many messages of this effort would take minutes. */
+    /** Whether this many messages of this effort would take minutes. */
     static boolean isFarOver(long effort, long messages) {
         return effort > FAR_OVER_FACTOR * BUDGET / messages;
     }

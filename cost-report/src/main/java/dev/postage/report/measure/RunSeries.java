@@ -60,7 +60,10 @@ public record RunSeries(
         return new RunSeries(lengths, prove, measurements, confirmed, retained || asked, lines);
     }
 
-    /** The same series with runs of other sizes. One JVM only does for those after which the agent reads its counters. */
+    /**
+     * A copy of this series with runs of other sizes. A single JVM is only enough for sizes after which the agent reads
+     * its counters.
+     */
     RunSeries at(List<Long> others, boolean oneJvm) {
         boolean marked = others.get(others.size() - 2).toString().matches("10+");
         return new RunSeries(new Deliveries(others, oneJvm && marked), prove, measurements, confirmed, retained, lines);

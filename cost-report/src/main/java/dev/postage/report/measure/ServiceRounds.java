@@ -32,7 +32,10 @@ record ServiceRounds(RunnerFactory runners, ScenarioPlan plan, Listener listener
         return run(runners.serviceRunner(false), steps, List.of(), false);
     }
 
-    /** The same by call path. The other parameters are those of {@link ServiceRunner#run}. */
+    /**
+     * A snapshot for each step, from one JVM that counts by call path. The other parameters are those of
+     * {@link ServiceRunner#run}.
+     */
     List<ServiceSnapshot> byPath(List<Step> steps, List<String> lineClasses, boolean withBackground)
             throws LaunchException, InterruptedException {
         return run(runners.serviceRunner(true), steps, lineClasses, withBackground);
@@ -59,7 +62,7 @@ record ServiceRounds(RunnerFactory runners, ScenarioPlan plan, Listener listener
         return snapshots.stream().map(snapshot -> snapshot.withRows(rows)).toList();
     }
 
-    /** A misspelt delivery point must not go unnoticed behind the cost of the whole service. */
+    /** A misspelt delivery point must not be hidden by the cost of the whole service. */
     void requireDelivery(LoadRound round) throws LaunchException {
         if (!plan.rules().deliveryPoints().isEmpty() && round.rows().isEmpty()) {
             throw new LaunchException("the load reached no endpoint or listener, and "

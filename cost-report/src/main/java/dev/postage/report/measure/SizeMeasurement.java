@@ -49,7 +49,10 @@ record SizeMeasurement(ScenarioRunner runner, ScenarioPlan plan, RunSet largest,
         }
     }
 
-    /** It is read in the same way as the others, so that a difference in method cannot pass for growth. */
+    /**
+     * The cost at the largest size. It is read in the same way as the others, so that a difference in method cannot
+     * pass for growth.
+     */
     private Cost atLargestSize() throws RunException {
         return cost(secondHalf(largest.upper()).orElse(largest));
     }

@@ -30,10 +30,10 @@ final class StoredState {
             .map(type -> MetricId.parse(type.key()).orElseThrow())
             .toList();
 
-    /** A difference is notable from one part in this many of a run's messages, and of their cost. */
+    /** A difference is notable from a sixteenth of a run's messages, and of their cost. */
     private static final int NOTABLE_DIVISOR = 16;
 
-    /** The same for instructions, which timing also moves. */
+    /** Like {@link #NOTABLE_DIVISOR}, for instructions, which also vary with timing. */
     private static final int NOTABLE_INSTRUCTIONS_DIVISOR = 3;
 
     /** Two runs agree if they are this many times closer to each other than to the first. */

@@ -24,7 +24,7 @@ record Strategies(RunSeries series, Expectation expectation, boolean hasDelivery
     }
 
     /**
-     * The same, followed by further runs if the JVMs disagree.
+     * The runs that are made in any case, followed by further runs if the JVMs disagree.
      *
      * @param judge checks a measurement against the scenario's limits
      */

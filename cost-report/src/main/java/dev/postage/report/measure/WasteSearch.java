@@ -80,14 +80,14 @@ public final class WasteSearch {
         return warnings.isEmpty() ? waste : waste.noting(String.join(" ", warnings));
     }
 
-    /** Whether a comment silences its line, or the line that pays for it. */
+    /** Whether a directive silences a finding's line, or the line that pays for it. */
     public boolean isMarked(Waste waste) {
         // both lines may have a comment, and each of those counts as used
         boolean atPayer = isMarked(waste.payer());
         return isMarked(waste.line()) || atPayer;
     }
 
-    /** Whether a comment silences it. */
+    /** Whether a directive silences the advice on a line. */
     public boolean isMarked(LineCost line) {
         List<Directive> found = Directive.in(pathOf(line), textOf(line)).stream()
                 .filter(directive -> directive.silences(line.line()))

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads the format that most profilers can write: a line for each stack, with its frames separated by semicolons, then
- * a space and a number. The file does not say what the numbers count, so they stand in the place of instructions.
+ * a space and a number. The file does not say what the numbers count, so they are stored as instructions.
  */
 final class CollapsedStacks {
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,15}(\\.[0-9]{0,20})?");

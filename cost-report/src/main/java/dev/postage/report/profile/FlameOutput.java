@@ -38,7 +38,7 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
     }
 
     /**
-     * The same for data that has its own raw format.
+     * Checks the name and the folder, for data that has its own raw format.
      *
      * @param rawEnding the file name extension of that format
      * @throws IOException if the file cannot be written

@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * Reads what counts files lack from the folders of a Maven or Gradle build: the classes that nothing loaded, and the test resources.
+ * Reads from the folders of a Maven or Gradle build what counts files lack: the classes that were never loaded, and the
+ * test resources.
  *
  * @param module the folder that has {@code src}
  * @param output where the build writes, such as {@code target}
@@ -46,7 +47,9 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
     private static final int MAX_INDEX = 1 << 16;
     private static final int MAX_MAPPING_BYTES = 1 << 20;
 
-    /** As far as from {@code build/postage/test} to its module. */
+    /**
+     * How many folders above a counts file are searched: enough to get from {@code build/postage/test} to its module.
+     */
     private static final int LEVELS = 4;
 
     /** Assumes the default layout of Maven or Gradle. */
@@ -85,7 +88,7 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
                 .toList();
     }
 
-    /** Whether it has some of the classes that a run loaded, and has not compiled other versions of them since. */
+    /** Whether this build has some of the classes that a run loaded, and none of them only in a different version. */
     boolean hasBuilt(List<CompiledClass> loaded) throws IOException {
         Map<String, Boolean> same = new HashMap<>();
         List<Path> folders = layout.classFolders();
@@ -106,7 +109,7 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
         return classes(tests, new ProjectDigester());
     }
 
-    /** The same, without digesting the known classes again. */
+    /** Like {@link #classes(boolean)}, but reuses the digests of the classes that are already known. */
     List<CompiledClass> classes(boolean tests, ProjectDigester known) throws IOException {
         List<CompiledClass> classes = new ArrayList<>();
         for (Path folder : tests ? layout.tests() : layout.main()) {
@@ -145,7 +148,9 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
         return found;
     }
 
-    /** Prefers the sources of the resources, because their copies may be stale, or hold the time of the build. */
+    /**
+     * Reads the test data. It prefers the source files, because the build's copies may be stale or contain a timestamp.
+     */
     TestData testData(List<CompiledClass> classes) throws IOException {
         Path sources = module.resolve("src/test");
         Map<String, Path> resources = files(sources);
@@ -169,7 +174,7 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
                 code, resources.keySet(), path -> checksum(resources.get(path)), path -> start(resources.get(path)));
     }
 
-    /** The folders that hold nothing but its tests: their classes, sources and data. */
+    /** The folders that contain only the module's test classes, test sources and test data. */
     public List<Path> ownedByTests() throws IOException {
         Path main = module.resolve("src/main");
         Stream<Path> data =
@@ -188,7 +193,10 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
                 .collect(Collectors.toSet());
     }
 
-    /** A build may also pick resources from among its code, from its own output, or from the whole module. */
+    /**
+     * The resources in a declared resource folder. Code is left out, and so is a folder that is part of the build's
+     * output or contains the whole module.
+     */
     private Map<String, Path> resourcesIn(Path folder) throws IOException {
         if (module.startsWith(folder) || (folder.startsWith(output) && !output.equals(module))) {
             return Map.of();
@@ -210,7 +218,7 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
                 .toList();
     }
 
-    /** Empty for a file that cannot be read. */
+    /** The beginning of a file, or all of a feature file; empty if it cannot be read. */
     private static String start(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             return new String(
@@ -220,7 +228,10 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
         }
     }
 
-    /** Ignores carriage returns, which depend on the checkout; 0 for a file that cannot be read, which no test has read either. */
+    /**
+     * A file's checksum without carriage returns, which depend on the checkout. It is 0 for an unreadable file, which
+     * no test can have read either.
+     */
     private static long checksum(Path file) {
         CRC32 checksum = new CRC32();
         byte[] buffer = new byte[1 << 16];
@@ -236,7 +247,9 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
         return checksum.getValue();
     }
 
-    /** By their paths within the folder, with forward slashes. A folder that cannot be listed counts as empty. */
+    /**
+     * The files below a folder, by relative path with forward slashes. A folder that cannot be listed counts as empty.
+     */
     private static Map<String, Path> files(Path folder) throws IOException {
         Map<String, Path> found = new TreeMap<>();
         if (Files.isDirectory(folder) && Files.isReadable(folder)) {

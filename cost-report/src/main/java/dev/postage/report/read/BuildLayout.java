@@ -25,8 +25,9 @@ public record BuildLayout(List<Path> main, List<Path> tests, List<Path> testReso
     /**
      * The layout that Maven or Gradle has reported.
      *
-     * @param folders gives those of a key: {@code main-classes}, {@code test-classes}, {@code test-resources}, or
-     *     {@code other-classes} for code that the build neither ships nor runs as tests. Only there does a name decide
+     * @param folders returns the folders for a key: {@code main-classes}, {@code test-classes}, {@code test-resources},
+     *     or {@code other-classes} for code that the build neither ships nor runs as tests. Only those are classified
+     *     by their names
      */
     public static BuildLayout reported(Function<String, List<Path>> folders) {
         List<Path> main = new ArrayList<>(folders.apply("main-classes"));

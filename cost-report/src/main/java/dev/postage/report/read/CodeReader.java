@@ -58,8 +58,8 @@ final class CodeReader {
     /**
      * Adds the classes of one JVM.
      *
-     * @param layout overrules the agent, which can only tell test code by the name of its folder
-     * @return whether it has main code, none of which the agent took for test code
+     * @param layout overrides the agent, which can only recognise test code by the name of its folder
+     * @return whether the JVM has main code, and the agent mistook none of it for test code
      */
     boolean addClasses(CodeCounts code, Optional<BuildLayout> layout) {
         boolean hasMain = false;
@@ -84,7 +84,10 @@ final class CodeReader {
         }
     }
 
-    /** Adds what a JVM ran, after its classes. Returns a function that names the details of a test in that JVM. */
+    /**
+     * Adds the code that a JVM ran; call this after {@link #addClasses}. Returns a function that converts the raw
+     * details of a test in that JVM, by resolving their indices to methods.
+     */
     BiFunction<PointCounts, CodeCounts.Point, TestDetails> add(
             RawCounts counts, CodeCounts code, CountsDecoder decoder) {
         addExecuted(counts);

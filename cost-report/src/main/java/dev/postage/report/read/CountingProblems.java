@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 
 /** Decides whether something that the agent could not count affects some tests, the whole suite, or only needs a warning. */
 final class CountingProblems {
-    /** Any other name in parentheses stands for a failure of the agent's own bookkeeping. */
+    /**
+     * The placeholders for classes without a name. Any other name in parentheses means that the agent's own bookkeeping
+     * failed.
+     */
     private static final Set<String> NAMELESS = Set.of("(hidden classes)", "(a class defined without a name)");
 
     private final Set<Coverage.Uncounted> failed = new TreeSet<>(
@@ -31,7 +34,7 @@ final class CountingProblems {
     /** Whether the rows that ran uncounted code can be left out. */
     private boolean separable = true;
 
-    /** @param rows those of the file's tests */
+    /** @param rows the rows of the file's tests */
     void add(RawCounts counts, List<TestCost> rows) {
         separable &= rows.isEmpty() || counts.code().isPresent();
         failed.addAll(CountsDecoder.uncounted(counts.coverage().failed().stream()
@@ -45,7 +48,10 @@ final class CountingProblems {
         }
     }
 
-    /** Picks the rows to leave out, with the reasons. If no test would remain, or no row of a service, lower bounds are more useful than nothing. */
+    /**
+     * Chooses the rows to leave out, and returns the reason for each. If no test or no row of a service would remain,
+     * the rows that ran uncounted code are kept, because lower bounds are more useful than nothing.
+     */
     SortedMap<MethodKey, String> leaveOut(Collection<TestCost> rows) {
         boolean service = rows.stream().allMatch(row -> row.row().isRequest());
         if (rows.stream().allMatch(row -> (!service && row.row().isRequest()) || leftOut.containsKey(row.method()))) {
@@ -69,7 +75,7 @@ final class CountingProblems {
                 .toList();
     }
 
-    /** Whether it is known to be generated, or part of the JDK or a library. */
+    /** Whether uncounted code is known to be generated, or part of the JDK or a library. */
     private static boolean isForeign(Coverage.Uncounted code, ProjectFiles project) {
         String name = code.className().replaceFirst("#.*", "");
         if (name.startsWith("(")) {

@@ -65,7 +65,9 @@ final class LimitValidator {
         }
     }
 
-    /** Without this, a limit of the command line or of the baseline would take a metric that is absent for zero. */
+    /**
+     * Rejects a metric that was not measured, which a limit from the command line or the baseline would treat as zero.
+     */
     static void requireMeasured(MetricId metric, SuiteCost suite) throws LimitException {
         if (!suite.metrics().contains(metric)) {
             throw new LimitException(

@@ -17,9 +17,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Splits the work of one JVM that is no row's own cost into startup and the remainder. */
+/** Splits the work of one JVM that is not part of any row's own cost into startup and the remainder. */
 final class OutsideReader {
-    /** The agent marks one-time work only inside rows. On other threads, these classes give it away. */
+    /**
+     * The classes whose work is class loading. The agent identifies one-time work only inside rows, so on other threads
+     * it is recognised by these.
+     */
     private static final List<String> LOADING = List.of(
             "java.lang.ClassLoader",
             "java.util.jar.",
@@ -34,7 +37,7 @@ final class OutsideReader {
     private final List<TestCost> rows;
     private final List<ThreadCounts> threads;
 
-    /** @param rows those of the same file */
+    /** @param rows the rows of the same file */
     OutsideReader(RawCounts counts, CountsDecoder decoder, List<TestCost> rows) {
         this.counts = counts;
         this.decoder = decoder;
@@ -42,7 +45,10 @@ final class OutsideReader {
         this.threads = ThreadRoles.threadsAtExit(counts);
     }
 
-    /** Empty if the file has no counts by thread, like a service's periodic snapshot, or does not tell one-time work apart. */
+    /**
+     * Returns the work outside the rows. It is empty if the file has no counts by thread, like a service's periodic
+     * snapshot, or does not separate one-time work.
+     */
     Optional<OutsideWork> read(Set<String> projectClasses) {
         if (threads.isEmpty() || (counts.code().isEmpty() && !rows.isEmpty())) {
             return Optional.empty();
@@ -71,7 +77,9 @@ final class OutsideReader {
                 .toList();
     }
 
-    /** A nested row is part of its test, except for what it hands over. */
+    /**
+     * A row's own cost. A nested row is already part of its test, except for the work that it hands to other threads.
+     */
     private static Counts own(TestCost row) {
         if (row.row().nested()) {
             return row.row().handedOver().total();

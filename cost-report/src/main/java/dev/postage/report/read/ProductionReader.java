@@ -29,9 +29,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Turns the rows of one counts file into what the main code costs in them, with the libraries that it calls.
+ * Converts the rows of one counts file to the cost of the main code alone, including the libraries that it calls.
  *
- * <p>The scaffolding that it takes off is the test code with its work in the JDK, mocks, testing libraries such as
+ * <p>The scaffolding that is subtracted is the test code with its work in the JDK, mocks, testing libraries such as
  * MockMvc, the runner's output stream, a test's own JDBC calls, and modules that only tests depend on. Main code that
  * any of these calls still counts, and so do a spy's real method and a test's calls of any other library.
  *
@@ -45,7 +45,7 @@ record ProductionReader(
     /** The method of a suspend lambda, which is what a Kotest test is. */
     private static final String KOTEST_BODY = "invokeSuspend";
 
-    /** Takes the scaffolding off the rows of the file's tests, and adds the set-up methods. */
+    /** Subtracts the scaffolding from the rows of the file's tests, and adds rows for the set-up methods. */
     List<TestCost> read(List<TestCost> rows, ProductionCounts production) {
         List<TestCost> all = new ArrayList<>();
         for (int index = 0; index < rows.size(); index++) {
@@ -74,7 +74,7 @@ record ProductionReader(
         return all;
     }
 
-    /** Whether it is the constructor of a test instance that several tests share. */
+    /** Whether a set-up row is the constructor of a test instance that several tests share. */
     private static boolean isSharedByTests(TestCost setUp, List<TestCost> rows) {
         long runs = rows.stream()
                 .filter(setUp::prepares)
@@ -119,14 +119,20 @@ record ProductionReader(
                 minus(later.highest(), later.highest().minus(decoder.of(work.highestRest()))));
     }
 
-    /** Calls are counted even on mocks, and a test's own waits show how long it has polled. */
+    /**
+     * Subtracts the scaffolding, except in requested metrics and waits: calls count even on mocks, and a test's own
+     * waits show how long it has polled.
+     */
     private static Counts minus(Counts all, Counts scaffolding) {
         return all.minus(scaffolding.filter(
                         key -> !MetricLabels.isRequested(key) && !key.equals(MetricType.WAITS.key())))
                 .positivePart();
     }
 
-    /** The test code stays in the list, because it shows whether the row was edited. */
+    /**
+     * Removes the scaffolding from the code that a row ran. Test code stays in the list, because it shows whether the
+     * row was edited.
+     */
     private static List<TestDetails.Use> without(List<TestDetails.Use> uses, List<TestDetails.Use> scaffolding) {
         Map<MethodKey, Counts> open = scaffolding.stream()
                 .collect(Collectors.toMap(TestDetails.Use::code, TestDetails.Use::cost, Counts::plus));
@@ -146,7 +152,7 @@ record ProductionReader(
         return rest;
     }
 
-    /** In the file, the totals of a row include its scaffolding, but those of its methods do not. */
+    /** Adds the scaffolding to the costs of a row's methods. In the file, only the row's totals include it. */
     private static TestCost withScaffolding(TestCost row) {
         TestDetails details = row.details().orElseThrow();
         List<InclusiveCost> methods = details.inclusive().stream()

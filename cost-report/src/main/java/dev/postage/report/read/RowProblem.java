@@ -14,11 +14,14 @@ record RowProblem(Kind kind, String reason) {
     enum Kind {
         /** The row ran code that could not be counted, so its counts are lower bounds. */
         UNCOUNTED_CODE,
-        /** Its counts may be anything, as after a stack overflow. */
+        /** The row's counts may be arbitrarily wrong, for example after a stack overflow. */
         DAMAGED_COUNTS
     }
 
-    /** Empty if the test has none. Damage on another thread leaves the counts of its own thread intact. */
+    /**
+     * The problem of a test, if it has one. Damaged counts on another thread leave those of the test's own thread
+     * intact.
+     */
     static Optional<RowProblem> of(CodeCounts.Point details) {
         if (!details.problem().isEmpty()) {
             return Optional.of(decode(details.problem()));

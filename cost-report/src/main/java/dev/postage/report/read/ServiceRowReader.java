@@ -45,7 +45,7 @@ final class ServiceRowReader {
         return new RowDetails(kind(counts, index), failed, row.nested() && !handler, row.continued(), cost, false);
     }
 
-    /** @param rows those of the same file */
+    /** @param rows the rows of the same file */
     static ProcessCost process(ServiceCounts service, List<TestCost> rows, CountsDecoder decoder) {
         TreeMap<String, Counts> background = new TreeMap<>();
         service.background()

@@ -22,9 +22,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Finds the counts files that are left over from other code than today's. A file is stale if the build has compiled one
- * of its classes differently since, or if a later file has one of its tests with another version of a library, a
- * resource or a class.
+ * Finds the counts files that are left over from an earlier version of the code. A file is stale if one of its classes
+ * has since been compiled to different bytes, or if a later file has one of its tests with another version of a
+ * library, resource or class.
  */
 final class StaleCounts {
     private final Collection<Path> classFolders;
@@ -34,7 +34,7 @@ final class StaleCounts {
     private record Jvm(
             Path file, FileTime written, Set<String> tests, boolean recompiled, Map<String, Set<Long>> versions) {}
 
-    /** @param classFolders where today's classes may be; they need not exist */
+    /** @param classFolders the folders that may hold the current classes; they need not exist */
     StaleCounts(Collection<Path> classFolders) {
         this.classFolders = classFolders;
     }
@@ -59,7 +59,7 @@ final class StaleCounts {
     private boolean addClasses(CodeCounts code, FileTime written, Map<String, Set<Long>> versions) throws IOException {
         for (CodeCounts.ClassFile loaded : code.classFiles()) {
             String name = ClassFile.of(loaded.bytes()).map(ClassFile::name).orElse("");
-            // another version that is older belongs to another build
+            // a different version that is older than the counts belongs to another build
             boolean rebuilt = false;
             boolean same = false;
             for (Path today : BuildLayout.filesOf(name, classFolders)) {

@@ -57,7 +57,10 @@ final class SuiteCallTree {
         }
     }
 
-    /** The frame of the row that a thread stands for, if any. What a listener hands over joins the frame of its method. */
+    /**
+     * The frame of the row that a thread entry represents, if any. Work that a listener hands to other threads goes
+     * below the frame of its method.
+     */
     private static Optional<MethodKey> root(String thread, List<PointCounts> tests, Map<MethodName, MethodKey> frames) {
         if (!thread.startsWith(ServiceCounts.THREAD_PREFIX)) {
             return Optional.empty();

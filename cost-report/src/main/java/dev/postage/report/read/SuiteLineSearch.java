@@ -36,7 +36,8 @@ import java.util.stream.Stream;
  * Chooses the lines of a suite that a report shows, and looks for waste in them.
  *
  * @param noAdvice the lines and methods whose waste is left out
- * @param versions tells what a class was compiled from, given its binary name and the name of its file
+ * @param versions returns the source version that a class was compiled from, given its binary name and the name of its
+ *     file
  */
 public record SuiteLineSearch(
         WasteSearch search, List<Glob> noAdvice, BiFunction<String, String, SourceVersion> versions) {
@@ -44,18 +45,21 @@ public record SuiteLineSearch(
     private static final int MAX_LINES = 30;
     private static final int MAX_METHODS = 12;
 
-    /** Waste must take one part in this many of the main code's instructions, in all tests or in those that run it. */
+    /**
+     * Waste is reported if it is at least 1/200 of the main code's instructions, in all tests or in the tests that run
+     * it.
+     */
     private static final int MIN_SHARE = 200;
 
-    /** One-time work is listed from that share on, or from this many instructions. */
+    /** One-time work is listed if it reaches {@link #MIN_SHARE} or this many instructions. */
     private static final int MIN_ONE_TIME = 1_000;
 
-    /** The suite must have been counted by line. Only the classes that it has loaded are searched for loops. */
+    /** Searches a suite that was counted by line. Only the classes that it has loaded are searched for loops. */
     public SuiteLineCosts in(SuiteCost suite) {
         return in(suite, new MainCode(suite.code().files().loaded().stream()), DataMappings.NONE);
     }
 
-    /** The same with all of the main code. */
+    /** Searches a suite that was counted by line, and looks for loops in the given main code. */
     public SuiteLineCosts in(SuiteCost suite, MainCode code, DataMappings mappings) {
         TestedLines tested = new TestedLines(suite);
         List<Line> all = tested.lines();
@@ -101,7 +105,10 @@ public record SuiteLineSearch(
         return new SuiteLineCosts(total, shown, findings, methods, List.of(), oneTime);
     }
 
-    /** The calls for each item: tested reads, other certain ones, possible ones, and then the writes. */
+    /**
+     * The calls that a loop makes for each item, in this order: reads that a test ran, other certain reads, possible
+     * reads, and writes.
+     */
     private Stream<Waste> loops(ItemCalls calls) {
         List<ItemCall> listed = calls.all().stream()
                 .filter(call -> call.certain().possible() && (call.reads() || call.tested()))
@@ -114,7 +121,7 @@ public record SuiteLineSearch(
                 .filter(waste -> !search.isMarked(waste) && noAdvice.stream().noneMatch(waste::isAt));
     }
 
-    /** Compared with an empty project, every line is a changed one. */
+    /** Finds waste in all code, by comparing it with an empty project so that every line counts as changed. */
     private Stream<Waste> advice(SuiteCost suite, TestedLines tested, List<Line> lines, RepeatedWork repeats) {
         Map<MethodKey, MethodCost> costs = tested.methods();
         Set<String> classes =
@@ -130,7 +137,9 @@ public record SuiteLineSearch(
                 .filter(waste -> noAdvice.stream().noneMatch(waste::isAt));
     }
 
-    /** Adds what the method costs with its callees. The saving leaves out first uses, so that cost does too. */
+    /**
+     * Adds the inclusive cost of the enclosing method to a finding. That cost excludes first uses, as the saving does.
+     */
     static Waste within(MethodCost method, Waste waste) {
         Counts saving = waste.line().counts().retaining(MethodCost.OPERATIONS);
         long once = method.sites().values().stream()

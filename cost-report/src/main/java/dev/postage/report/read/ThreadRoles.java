@@ -12,9 +12,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Tells the threads of one JVM whose work outside the rows is only preparation from those that may do real work unseen. */
+/**
+ * Classifies the threads of one JVM. Outside the rows, some only prepare tests, while others may do real work that no
+ * row shows.
+ */
 final class ThreadRoles {
-    /** The threads of the Java launcher, Spring's developer tools and test frameworks, and shutdown hooks that say what they are. */
+    /**
+     * The threads of the Java launcher, Spring's developer tools and test frameworks, and shutdown hooks that are named
+     * as such.
+     */
     private static final Pattern LIFECYCLE =
             Pattern.compile("main|restartedMain|Test worker|DestroyJavaVM|(?i).*shutdown.*");
 
@@ -32,7 +38,7 @@ final class ThreadRoles {
                 threads.stream().filter(this::ranTest).map(ThreadRoles::pool).collect(Collectors.toSet());
     }
 
-    /** None for a snapshot of a JVM that is still running. */
+    /** The counts of each thread at exit; empty for a snapshot of a JVM that is still running. */
     static List<ThreadCounts> threadsAtExit(RawCounts counts) {
         return counts.snapshots().stream()
                 .filter(snapshot -> snapshot.mark().kind() == Mark.Kind.EXIT)
@@ -40,12 +46,17 @@ final class ThreadRoles {
                 .toList();
     }
 
-    /** Whether it is none of the threads that start the program, set up and run tests, or stand for requests. */
+    /**
+     * Whether a thread does other work than starting the program, setting up and running tests, or handling requests.
+     */
     boolean isOther(ThreadCounts thread) {
         return !LIFECYCLE.matcher(thread.name()).matches() && !isInRows(thread) && !testPools.contains(pool(thread));
     }
 
-    /** The thread that stands for all requests together also has those that never reached a row. */
+    /**
+     * Whether an entry represents requests whose work is all in rows. The entry for all requests together also includes
+     * any that never reached a row.
+     */
     private boolean isInRows(ThreadCounts thread) {
         boolean someIncomplete = counts.service().stream()
                 .flatMap(service -> service.background().stream())
@@ -59,7 +70,10 @@ final class ThreadRoles {
                 .anyMatch(cost -> tests.contains(counts.methods().get(cost.method())));
     }
 
-    /** When tests run in parallel, one worker may set up a class whose tests the others run. */
+    /**
+     * A thread's name without its worker number. When tests run in parallel, one worker may set up a class whose tests
+     * the others run.
+     */
     private static String pool(ThreadCounts thread) {
         return thread.name().replaceFirst("-worker-[0-9]+$", "");
     }

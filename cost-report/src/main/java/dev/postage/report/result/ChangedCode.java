@@ -46,7 +46,7 @@ public record ChangedCode(
                 .isPresent();
     }
 
-    /** The same for a method, its overloads and their lambdas. */
+    /** A name that a method shares with its overloads and their lambdas. */
     public String family() {
         return AcceptLine.ownerOf(AcceptLine.nameOf(className, method));
     }

@@ -62,7 +62,7 @@ public record ChangedMethod(
      * @param before empty if new or edited tests do most of its work, and the rest has not grown
      * @param moved whether it has doubled only by taking over work from the changed methods that call it
      * @param uncompared its cost in all tests of the earlier side; present if most of its work could not be compared
-     * @param gain whether the same calls have become cheaper, and chance is ruled out
+     * @param gain whether the same calls have become cheaper, and noise is ruled out
      * @param mayHaveGrown whether its tests on that side could not be compared, and its calls now cost more
      */
     public record Compared(

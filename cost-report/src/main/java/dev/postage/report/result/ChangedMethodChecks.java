@@ -26,7 +26,7 @@ public record ChangedMethodChecks(Contents report) {
         return withoutRepeats(uncheckedCode());
     }
 
-    /** The same with each lambda by itself. */
+    /** Like {@link #unchecked}, but lists each lambda separately. */
     List<ChangedCode> uncheckedCode() {
         Set<ChangedCode> checked = Set.copyOf(methods(Checked.Method::checked));
         MethodEvidence evidence = evidence();

@@ -71,7 +71,7 @@ public record Checked(
      * @param uncheckedModules the modules of a comparison whose tests were not all counted on both sides
      * @param missingTests the tests of this suite that were not
      * @param gapRules the names of the rules that keep it from passing although it breaks no limit
-     * @param runawayTests those of the whole comparison
+     * @param runawayTests the runaway tests of the whole comparison
      */
     public record Missing(
             @OmittedIfEmpty List<String> uncheckedModules,
@@ -191,7 +191,7 @@ public record Checked(
         return with(true, compared.notChecked, compared.changedMethods);
     }
 
-    /** The same with only some of the changed methods. */
+    /** A copy with only some of the changed methods. */
     public Checked keeping(Predicate<ChangedCode> kept) {
         List<Method> methods = compared.changedMethods.stream()
                 .filter(method -> kept.test(method.code))
@@ -199,7 +199,7 @@ public record Checked(
         return with(compared.conclusive, compared.notChecked, methods);
     }
 
-    /** Moves the changed methods. A lambda keeps its line, which tells it from the others. */
+    /** Replaces the places of the changed methods. A lambda keeps its line, which distinguishes it from the others. */
     Checked withPlaces(UnaryOperator<ChangedCode> place) {
         List<Method> methods = new ArrayList<>();
         for (Method method : compared.changedMethods) {

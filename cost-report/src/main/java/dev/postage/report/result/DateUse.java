@@ -7,7 +7,9 @@ import dev.postage.report.runs.Observations.DateRead;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Tells a program whose work may depend on the date from one in which a library only reads it, say for a log. */
+/**
+ * Distinguishes a program whose work may depend on the date from one in which a library only reads it, say for a log.
+ */
 final class DateUse {
     private static final Pattern READS_DATE = Pattern.compile(
             ".*\\.(now|currentTimeMillis)|Clock\\..*|Calendar\\.getInstance|new:(Date|DateTime|GregorianCalendar)");

@@ -57,7 +57,7 @@ public record Differences(
         return new Differences(jars, others, findings, benchmarksOverBudget, shard);
     }
 
-    /** The same with these warnings before its notes. */
+    /** A copy with these warnings before its notes. */
     Differences afterWarnings(List<String> warnings) {
         List<Note> all = new ArrayList<>(Note.warnings(warnings));
         all.addAll(notes);
@@ -68,7 +68,7 @@ public record Differences(
         return new Differences(jars, notes, List.copyOf(others), benchmarksOverBudget, shard);
     }
 
-    /** The same with these changed methods in place of its own. */
+    /** A copy with these changed methods in place of its own. */
     public Differences withChangedMethods(List<ChangedMethod> methods) {
         List<Finding> all = new ArrayList<>(findings);
         all.removeIf(ChangedMethod.class::isInstance);

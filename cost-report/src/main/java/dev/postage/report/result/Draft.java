@@ -79,7 +79,7 @@ public record Draft(Rows rows, Optional<Differences> differences, Set<ExitCode> 
         return mapSuites(suite -> suite.mapChecked(checked -> checked.with(change.apply(checked.missing()))));
     }
 
-    /** The same for a change that cannot affect the product. Its suites may then have only new tests. */
+    /** A copy for a change that cannot affect the product. Its suites may then have only new tests. */
     public Draft needingNoCheck() {
         return mapSuites(suite -> suite.mapChecked(Checked::asConclusive).allowingNewTests());
     }
@@ -97,7 +97,7 @@ public record Draft(Rows rows, Optional<Differences> differences, Set<ExitCode> 
         return finish(ExitCode.FAILED);
     }
 
-    /** The same with another outcome if a scenario could not be measured. */
+    /** Finishes the result, with the given outcome if a scenario could not be measured. */
     public Result finish(ExitCode onFailure) {
         return new Result(outcome(onFailure), rows, differences);
     }
@@ -111,7 +111,7 @@ public record Draft(Rows rows, Optional<Differences> differences, Set<ExitCode> 
         return finishCheck(allChanges, List.of());
     }
 
-    /** The same for merged shards, given the names of the rules that only they can break. */
+    /** Finishes the check of merged shards, given the names of the rules that only they can break. */
     public Result finishCheck(boolean allChanges, List<String> shardRules) {
         ExitPolicy policy = GapFinder.policyFor(this, allChanges);
         return overruledBy(policy.applying(), policy.requiresAllChanges())
@@ -120,7 +120,7 @@ public record Draft(Rows rows, Optional<Differences> differences, Set<ExitCode> 
     }
 
     /**
-     * Turns a pass into exit code 4, also in each suite, if any rule is given. Every other outcome stands.
+     * Turns a pass into exit code 4, also in each suite, if any rule is given. Any other outcome is unchanged.
      *
      * @param required whether that is because all of the change had to be checked
      */

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * A method of which each call is a message.
  *
  * @param method its stable key
- * @param costs those that fail, and the most telling of the others, the worst first
+ * @param costs the costs that fail, and the most informative of the others, the worst first
  * @param trade present in a shard
  */
 public record HotMethod(
@@ -52,7 +52,7 @@ public record HotMethod(
      *     changed methods that are not new, and that it reaches by direct calls
      * @param checked those names that a compared test has covered, its own if any did
      * @param changes all new and changed methods that it may call, with their descriptors
-     * @param ran those whose change ran in one of its compared calls
+     * @param ran the methods whose change ran in one of its compared calls
      */
     public record Reach(
             @OmittedIfEmpty List<String> affected,
@@ -119,7 +119,7 @@ public record HotMethod(
                     && acceptance.filter(Acceptance::accepted).isEmpty();
         }
 
-        /** Whether it has grown, but possibly by chance. */
+        /** Whether the method has grown, but possibly only through noise. */
         public boolean varies() {
             return exceeded.isEmpty() && rule.isPresent() && notice().isEmpty();
         }
@@ -262,7 +262,7 @@ public record HotMethod(
         return isUnchecked();
     }
 
-    /** Whether it has grown somewhere, but possibly by chance. */
+    /** Whether the method has grown in any workload, but possibly only through noise. */
     public boolean varies() {
         return costs.stream().anyMatch(Cost::varies);
     }

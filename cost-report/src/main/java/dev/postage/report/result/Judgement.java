@@ -41,7 +41,7 @@ public record Judgement(
     /**
      * What has grown since the baseline. All of it is empty unless a limit is broken.
      *
-     * @param methods those that grew most in the metrics of the broken limits
+     * @param methods the methods that grew most in the metrics of the broken limits
      * @param types the allocated types that grew most in those metrics
      * @param ownMethods the program's own methods that grew in any metric
      */

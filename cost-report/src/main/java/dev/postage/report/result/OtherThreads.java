@@ -20,7 +20,10 @@ import java.util.TreeMap;
  * @param pools the busiest first
  */
 public record OtherThreads(List<Pool> pools) {
-    /** These cost far more than their instructions, which are all that a baseline limits on other threads. */
+    /**
+     * The metrics of operations that cost far more than their instructions, which are all that a baseline limits on
+     * other threads.
+     */
     private static final Set<String> EXPENSIVE = Set.of(
             "bytes.direct", "socket.roundtrips", "socket.connections", "file.syncs", "sql.statements", "http.calls");
 

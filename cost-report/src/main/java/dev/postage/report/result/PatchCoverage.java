@@ -65,7 +65,7 @@ public record PatchCoverage(List<Row> rows, Set<MethodKey> noticed) {
             return gap.isPresent() && !isNew ? 1 : 2;
         }
 
-        /** Without a cost, only the size of the edit tells what matters. */
+        /** Without a cost, only the size of the edit shows what matters. */
         private long unmeasuredLines() {
             return method.filter(own -> own.costs().isEmpty()).stream()
                     .flatMap(own -> own.lines().stream())

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param recursingMethod as {@code package.Class.method}; present if the stack overflowed in a known method
  */
 public record RunawayTest(String test, String problem, Optional<String> recursingMethod) {
-    /** Those of all suites of a report. */
+    /** The runaway tests of all suites of a report. */
     public static List<RunawayTest> in(Result report) {
         return report.suites().stream()
                 .flatMap(suite -> suite.checked().missing().runawayTests().stream())

@@ -22,7 +22,8 @@ public record ShardResult(
      *
      * @param unmatchedLimits the user's limits that apply to nothing in it
      * @param failingModules the modules in which all its tests fail
-     * @param withSuspects those in which it ran a change that may explain the growth of any test, such as a library
+     * @param withSuspects the modules in which it ran a change that may explain the growth of any test, such as a
+     *     library
      */
     public record Gaps(
             List<String> unmatchedLimits,
@@ -35,8 +36,8 @@ public record ShardResult(
      * The modules that a shard could not check.
      *
      * @param all as in {@link Checked}, which a shard without counted tests does not have
-     * @param lost those whose tests ran at the later commit, but left no counts
-     * @param uncountable those in which its tests pass, but can never be counted
+     * @param lost the modules whose tests ran at the later commit, but left no counts
+     * @param uncountable the modules in which its tests pass, but can never be counted
      */
     public record UncheckedModules(
             @JsonProperty("uncheckedModules") List<String> all,
@@ -48,8 +49,8 @@ public record ShardResult(
     /**
      * A shard's modules at the earlier commit.
      *
-     * @param counted those in which it counted tests
-     * @param failing those in which all its tests failed
+     * @param counted the modules in which it counted tests
+     * @param failing the modules in which all its tests failed
      */
     public record BaseModules(
             @JsonProperty("countedAtBase") @OmittedIfEmpty List<String> counted,

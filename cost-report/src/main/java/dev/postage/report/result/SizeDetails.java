@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * How a scenario's cost grows with the size of a message.
  *
- * @param sizes those that were measured, in ascending order; every other number of the scenario is for the last
+ * @param sizes the sizes that were measured, in ascending order; every other number of the scenario is for the last
  * @param curves of the metrics that are above zero at some size, now or in the baseline
  * @param baseline the curves of those metrics that a comparable baseline has
  * @param prediction present if the user asked for one

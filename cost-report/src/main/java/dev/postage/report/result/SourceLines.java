@@ -55,7 +55,7 @@ public record SourceLines(
     private static final int MAX_BY_STANDARD_METRIC = 10;
     private static final int MAX_BY_OTHER_METRIC = 3;
 
-    /** A line with no more than one part in this many, such as a closing brace, is not expensive in any program. */
+    /** A line with no more than one part in 1,000, such as a closing brace, is not expensive in any program. */
     private static final long NEGLIGIBLE = 1_000;
 
     /**

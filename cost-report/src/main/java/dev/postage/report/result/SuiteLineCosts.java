@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * What the lines of the main code cost in all tests of a suite, without one-time work.
  *
- * @param instructions those of all lines together
+ * @param instructions the instructions of all lines together
  * @param costliest the most expensive lines and those with advice, the most expensive first
  * @param advice the work that could be avoided, the most expensive first
  * @param methods all lines of the methods that matter, the most important method first

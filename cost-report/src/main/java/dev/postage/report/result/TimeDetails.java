@@ -68,7 +68,7 @@ public record TimeDetails(List<Part> work, @OmittedIfEmpty Map<String, Amount> u
         return new Amount(TimeEstimate.quantities(figures.steady()).getOrDefault(work, 0L), figures.messages());
     }
 
-    /** Without an exponent, so that the number equals what is read back from JSON. */
+    /** A price without an exponent, so that it equals the number that is read back from JSON. */
     private static BigDecimal price(Work work) {
         return new BigDecimal(BigDecimal.valueOf(Prices.shipped().of(work))
                 .round(PRICE_DIGITS)

@@ -69,7 +69,7 @@ public final class CallPaths {
         return tree(threads, byThread, (paths, path) -> at(paths, path, Mark.Kind.EXIT));
     }
 
-    /** The same for the threads that hold the work of a row. */
+    /** The call tree of the threads that hold the work of a row. */
     CallTree ofRow(String row) {
         List<PathCounts> named = threads.stream()
                 .filter(paths -> HandlerRow.includes(row, paths.thread()))

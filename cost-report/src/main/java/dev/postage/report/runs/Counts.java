@@ -13,13 +13,14 @@ import java.util.function.Predicate;
 /**
  * One number for each metric: a total, or the difference of two totals. Immutable.
  *
- * <p>The three standard metrics have fields of their own. All others are zero in nearly every method, so they are kept in
- * a sparse map. The map therefore does not tell which metrics were measured; {@link RunScope#extraMetrics()} does.
+ * <p>The three standard metrics have fields of their own. All others are zero in nearly every method, so they are kept
+ * in a sparse map. The map therefore does not show which metrics were measured; {@link RunScope#extraMetrics()} does.
  *
  * @param instructions bytecode instructions executed
  * @param blocks objects and arrays allocated
  * @param bytes the size of those objects, as the JVM lays them out
- * @param extra the other metrics by label, such as {@code calls(com.acme.Prices#lookUp)}, and their {@link Items}; zeros are dropped
+ * @param extra the other metrics by label, such as {@code calls(com.acme.Prices#lookUp)}, and their {@link Items};
+ *     zeros are dropped
  */
 public record Counts(long instructions, long blocks, long bytes, SortedMap<String, Long> extra) {
 

@@ -45,7 +45,10 @@ public record HandledRequests(long requests, long failures, Counts first, long i
         return test.className().isEmpty() ? test.sourceName() : test.className() + "." + test.sourceName();
     }
 
-    /** Whether no framework has announced them: the agent only saw library code call the method again and again. */
+    /**
+     * Whether the handler was guessed: no framework announced it, and the agent only saw library code call it
+     * repeatedly.
+     */
     public boolean isGuessed() {
         return kind == Kind.HANDLER;
     }

@@ -61,7 +61,7 @@ public record LineCost(
         return with(otherDescription, otherCounts, Optional.empty());
     }
 
-    /** The same with a cost that may arise in another line. */
+    /** This line with another description, and a cost that may arise in another line. */
     public LineCost with(String otherDescription, Counts otherCounts, Optional<LineCost> otherLine) {
         return new LineCost(className, method, file, line, otherDescription, otherCounts, otherLine, callers, callees);
     }

@@ -61,7 +61,7 @@ record LiveTypes(Map<String, Size> sizes) {
         return sizes.getOrDefault(type, NONE);
     }
 
-    /** How the instances of a type grew from a run with so many fewer messages to this one. */
+    /** How the instances of a type grew from a run with this many fewer messages to this one. */
     Growth growthSince(LiveTypes smaller, String type, long messages) {
         return Growth.between(smaller.of(type), of(type), messages, isCommon(type));
     }

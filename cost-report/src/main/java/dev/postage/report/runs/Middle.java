@@ -10,8 +10,8 @@ import java.util.TreeMap;
  * The cost of the middle half of a run's deliveries, which neither start-up nor the end of the input affects.
  *
  * @param messages how many deliveries it covers, at least 1
- * @param tally the work of the selected threads during that time
- * @param end their work from then until the end of the last delivery
+ * @param tally the work of the selected threads during those deliveries
+ * @param end the work of those threads from then until the end of the last delivery
  * @param endMessages how many deliveries {@code end} covers, at least 1
  * @param after their work from the end of the last delivery until the JVM exited
  * @param others the recurring work of other threads, by {@linkplain ThreadFilter#pool pool}. Only work that occurs in

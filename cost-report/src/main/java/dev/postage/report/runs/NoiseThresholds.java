@@ -105,10 +105,13 @@ public final class NoiseThresholds {
     /** Under another load, their work may rise by this many times its spread. */
     public static final int BACKGROUND_SPREAD_FACTOR = 5;
 
-    /** Their growth is only worth mentioning from this share of the counted instructions. */
+    /** Growth on background threads is only worth mentioning from this share of the counted instructions. */
     public static final int BACKGROUND_SHARE_DIVISOR = 20;
 
-    /** It must also be this share of their own work, because threads batch more or less of it from run to run. */
+    /**
+     * Growth on background threads must also be this share of their own work, because threads batch more or less of it
+     * from run to run.
+     */
     public static final int BACKGROUND_GROWTH_DIVISOR = 4;
 
     /** Work of this many times the known cost is mentioned even if it may be a timer's, or has no baseline. */

@@ -28,14 +28,14 @@ public record Observations(
 
     /** The date that a program read. */
     public sealed interface DateRead {
-        /** It never asked for the date. */
+        /** The program never asked for the date. */
         record Unread() implements DateRead {}
 
-        /** It read {@link Observations#FIXED_DATE}. */
+        /** The program read {@link Observations#FIXED_DATE}. */
         record Fixed() implements DateRead {}
 
         /**
-         * It read the machine's date.
+         * The program read the machine's date.
          *
          * @param reason why it did not get the fixed one, such as {@code because it uses a broker}
          */

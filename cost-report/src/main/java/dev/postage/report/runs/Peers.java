@@ -14,11 +14,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How long one JVM waited for its peers, and the options of its sockets. Times are read from a real clock, so they are kept
- * apart from the counts, where they would spoil every comparison.
+ * How long one JVM waited for its peers, and the options of its sockets. Times are read from a real clock, so they are
+ * kept separate from the counts, where they would spoil every comparison.
  *
- * @param marks the {@link Items} of the selected threads since the JVM started, by the number of deliveries that had ended;
- *     without a delivery point, only at the exit
+ * @param marks the {@link Items} of the selected threads since the JVM started, by the number of deliveries that had
+ *     ended; without a delivery point, only at the exit
  * @param microsElsewhere how long the other threads waited during the later deliveries; 0 without a delivery point
  */
 public record Peers(NavigableMap<Long, Counts> marks, long microsElsewhere) {

@@ -124,7 +124,7 @@ public final class RetainedMemory {
         if (beyond.isPresent()) {
             return beyond.get().of(type).objects() - after.of(type).objects() < growth.objects() / 2;
         }
-        // a type that has exactly so many instances for each of the first messages had none before them
+        // a type that has exactly the same number of instances for each of the first messages had none before them
         long live = before.of(type).objects();
         long perMessage = live / smaller.n();
         long expected = perMessage * messages;

@@ -6,7 +6,7 @@ import dev.postage.agent.counts.ServiceCounts;
  * Identifies one result of a service that was measured under load.
  *
  * @param service the name of the scenario
- * @param name that of an endpoint or listener, {@link #BACKGROUND} or {@link #TOTAL}
+ * @param name the name of an endpoint or listener, {@link #BACKGROUND} or {@link #TOTAL}
  */
 public record ServiceRow(String service, String name) {
 

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param work what they did, by the same names
  * @param timers the work of scheduled jobs and of the threads that run periodic tasks, in the standard metrics
  * @param uncounted who has run code that could not be instrumented
- * @param calls those of the service's own methods
+ * @param calls the calls of the service's own methods
  */
 public record ServiceSnapshot(
         Run process,
@@ -74,14 +74,14 @@ public record ServiceSnapshot(
         return Stream.concat(jobs, threads).reduce(Counts.ZERO, Counts::plus);
     }
 
-    /** The same with only these rows. The work of the others becomes background work. */
+    /** A copy with only these rows. The work of the others becomes background work. */
     public ServiceSnapshot withRows(Set<String> rows) {
         SortedMap<String, HandledRequests> kept = new TreeMap<>(handled);
         kept.keySet().retainAll(rows);
         return new ServiceSnapshot(process, kept, work, timers, uncounted, calls);
     }
 
-    /** The same without these rows. */
+    /** A copy without these rows. */
     public ServiceSnapshot withoutRows(Set<String> rows) {
         return withRows(
                 handled.keySet().stream().filter(row -> !rows.contains(row)).collect(Collectors.toSet()));

@@ -10,11 +10,13 @@ import java.util.regex.Pattern;
  * {@code fee$lambda$N}, {@code Tariff$N}. Several methods or classes may then share a name. A stable name maps to itself.
  */
 public final class SourceNames {
-    /** After a dollar sign, and in the forms of older Kotlin compilers, Groovy and AspectJ. */
+    /**
+     * Matches a number after a dollar sign, or in the names that older Kotlin compilers, Groovy and AspectJ generate.
+     */
     private static final Pattern NUMBER =
             Pattern.compile("(\\$(?:lambda-|tjp_|AjcClosure)?|_closure|_aroundBody)[0-9]+");
 
-    /** Each test repeats the names of the methods that it ran. */
+    /** Caches the stable names, because the same method names recur in every test. */
     private static final Map<String, String> STABLE = new ConcurrentHashMap<>();
 
     private SourceNames() {}
@@ -29,7 +31,7 @@ public final class SourceNames {
         return STABLE.computeIfAbsent(name, numbered -> NUMBER.matcher(numbered).replaceAll("$1N"));
     }
 
-    /** The name of the method that AspectJ has moved code out of; any other name stays as it is. */
+    /** Maps a method that AspectJ has extracted to the name of the original method. Other names are unchanged. */
     public static String withoutAspectJSuffix(String method) {
         int body = method.indexOf("_aroundBody");
         return body < 0 ? method : method.substring(0, body).replaceFirst("^(init|clinit)\\$$", "<$1>");
@@ -40,7 +42,7 @@ public final class SourceNames {
         return stable(className.substring(className.lastIndexOf('.') + 1));
     }
 
-    /** Whether a class has only a number for a name. People know its code by file and line. */
+    /** Whether a class is anonymous, so that people know its code only by file and line. */
     public static boolean isAnonymous(String className) {
         return stable(className).endsWith("$N");
     }

@@ -94,7 +94,7 @@ public record ThreadFilter(List<Glob> globs, Optional<Set<String>> deliverers) {
         return globs.stream().anyMatch(glob -> glob.pattern().equals("*"));
     }
 
-    /** Whether it is one of the JVM's own threads. */
+    /** Whether a thread is one of the JVM's own threads. */
     public static boolean isService(String threadName) {
         return SERVICE_THREADS.contains(threadName.replace(ThreadNames.OUTSIDE, ""));
     }

@@ -81,7 +81,7 @@ public final class TimeEstimate {
         return counts.filter(key -> !key.startsWith(WORK_ITEM));
     }
 
-    /** How much of each kind of work is behind the estimate in priced counts; without zeros. */
+    /** The quantity of each kind of work in the time estimate of priced counts, without zeros. */
     public static Map<Work, Long> quantities(Counts priced) {
         Map<Work, Long> quantities = new EnumMap<>(Work.class);
         TIME_KEYS.forEach((work, key) -> quantities.put(work, priced.extra(key)));

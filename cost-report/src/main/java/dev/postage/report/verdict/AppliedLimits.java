@@ -16,7 +16,7 @@ public record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
      * Chooses the limits that apply to a scenario or test.
      *
      * @param names all names by which a pattern may match the scenario or test
-     * @param defaults those of the baseline; empty if none are to apply
+     * @param defaults the baseline's default limits; empty if none are to apply
      */
     public static AppliedLimits choose(
             List<String> names, List<Limit> configured, List<ScopedLimit> commandLine, List<Limit> defaults) {

@@ -9,15 +9,15 @@ public enum BenchmarkOutcome {
     COMPARED,
     /** The base has no such benchmark. */
     NEW,
-    /** It spins, and either is new or already spun at the base. */
+    /** The benchmark spins, and either is new or already spun at the base. */
     SPINS,
-    /** It spins only at the base. */
+    /** The benchmark spins only at the base. */
     SPUN_AT_BASE,
-    /** It fails only at the base. */
+    /** The benchmark fails only at the base. */
     REPAIRED,
-    /** It fails on both sides, so the change is not to blame. */
+    /** The benchmark fails on both sides, so the change is not to blame. */
     STILL_FAILS,
-    /** It fails on both sides, but Postage's choice of JVM may be the cause, so it is not excused. */
+    /** The benchmark fails on both sides, but Postage's choice of JVM may be the cause, so it is not excused. */
     POSSIBLY_WRONG_JVM;
 
     /**

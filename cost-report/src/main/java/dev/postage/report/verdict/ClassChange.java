@@ -28,7 +28,7 @@ record ClassChange(MetricId metric, Curve flatter, Curve steeper) {
 
     private static final BigDecimal NEGLIGIBLE_SHARE = new BigDecimal("0.01");
 
-    /** A metric follows timing if its JVMs differ by more than one part in this many. */
+    /** A metric follows timing if its JVMs differ by more than a tenth. */
     private static final int STEADY_DIVISOR = 10;
 
     /** The metrics that moved to a worse class; none unless both sides have sizes. */

@@ -33,10 +33,10 @@ import java.util.stream.Stream;
 final class CulpritSearch {
     private static final int MAX_LINES = 5;
 
-    /** So many of them go to the worst metric, before each other metric gets one. */
+    /** This many lines go to the worst metric, before each other metric gets one. */
     private static final int LEADING_LINES = 2;
 
-    /** A line costs "as much as" a growth if they differ by less than one part in this many. */
+    /** A line costs "as much as" a growth if they differ by less than a fifth. */
     private static final int SIMILAR_DIVISOR = 5;
 
     private final Judged judged;

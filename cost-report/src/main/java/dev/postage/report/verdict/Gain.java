@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** A fall in cost that is large enough to open a report, and to be explained by source lines. */
 public final class Gain {
-    /** The least fall, as one part in this many. */
+    /** The smallest fall that is a notable gain, as a divisor of the cost. */
     private static final int NOTABLE_DIVISOR = 20;
 
     private Gain() {}

@@ -55,7 +55,7 @@ public final class Judge {
         return Limit.requestedMetrics(Stream.concat(given, saved).toList());
     }
 
-    /** The same for a service, whose rows are not known before it has run. */
+    /** The metrics that the agent must count for a service, whose rows are not known before it has run. */
     public List<String> requestedMetricsOfService() {
         return Limit.requestedMetrics(
                 commandLine.stream().map(ScopedLimit::limit).toList());

@@ -133,7 +133,7 @@ public record JudgedTest(
         return entry(phase).map(SavedSuite.Entry::costs);
     }
 
-    /** Whether both this run and the baseline tell the test's own cost from one-time work. */
+    /** Whether both this run and the baseline separate the test's own cost from one-time work. */
     public boolean comparesOwnCost() {
         return cost.details().isPresent() && detailsBefore().isPresent();
     }
@@ -173,7 +173,7 @@ public record JudgedTest(
         return new Amount(measure.id().of(runs.total()) - measure.id().of(oneTime), Math.max(1, runs.runs()));
     }
 
-    /** The same in the baseline; empty if it lacks the test or the metric. */
+    /** The mean of a run in the baseline; empty if the baseline lacks the test or the metric. */
     public Optional<Amount> meanBefore(Measure measure) {
         MetricId metric = measure.id();
         Counts oneTime = leavesOutOneTime(measure)
@@ -202,7 +202,7 @@ public record JudgedTest(
                 .toList();
     }
 
-    /** Whether it broke a limit, but could not be counted again to rule out chance. */
+    /** Whether the test broke a limit, but could not be counted again to rule out noise. */
     public boolean isUnsettled() {
         return checks.stream().anyMatch(check -> check.isWaivedBy(Waiver.NOT_RECOUNTED));
     }
@@ -212,7 +212,7 @@ public record JudgedTest(
         return waived(waiver, "");
     }
 
-    /** The same with a detail for the waiver's sentence. */
+    /** Waives the broken default limits, with a detail for the waiver's sentence. */
     public JudgedTest waived(Waiver waiver, String detail) {
         return with(checks.stream()
                 .map(check -> check.breaksDefault() ? waiver.applyTo(check, detail) : check)

@@ -12,12 +12,12 @@ public enum Lack {
     SET_UP,
     /** An entry has no figure for a metric with a default limit. */
     METRICS,
-    /** It does not know what any method cost with its callees. */
+    /** The baseline does not record what any method cost with its callees. */
     METHOD_COSTS,
     /** The digest of a test's data may cover only a part of it. */
     TEST_DATA,
-    /** It cannot tell whether a resource has changed. */
+    /** The baseline cannot show whether a resource has changed. */
     RESOURCES,
-    /** It has no totals for startup and background threads. */
+    /** The baseline has no totals for startup and background threads. */
     OUTSIDE_WORK
 }

@@ -114,7 +114,7 @@ public record Limit(Measure measure, Bound bound, Origin origin, Optional<Comple
         return LimitCheck.decided(this, now, Optional.of(before), allowance(before));
     }
 
-    /** Whether that check holds. */
+    /** Whether this limit allows the change from one amount to the other. */
     public boolean permits(Amount before, Amount now) {
         return allowance(before).permits(now);
     }

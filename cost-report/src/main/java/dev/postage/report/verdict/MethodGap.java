@@ -13,13 +13,13 @@ import java.util.function.Function;
 
 /** Why a changed method was not checked. If modules or shards differ, the later constant says more. */
 public enum MethodGap {
-    /** It may have run, but has no cost of its own, as in a cost test or an inlined copy among mocks. */
+    /** The method may have run, but has no cost of its own, as in a cost test or an inlined copy among mocks. */
     UNMEASURED,
     /** No test runs it. */
     NO_TEST,
     /** No test that ran calls it, but the build has others, such as integration tests. */
     TESTS_NOT_RUN,
-    /** It ran, but only as one-time work, or on a thread that worked for no test. */
+    /** The method ran, but only as one-time work, or on a thread that worked for no test. */
     OUTSIDE_TESTS,
     /** Tests that run it, or may do so, have no counts at one of the commits. */
     UNCOUNTED_TESTS,

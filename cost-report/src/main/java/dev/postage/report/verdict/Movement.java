@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The metrics whose steady cost differs from the baseline's by more than they vary. Only metrics that both sides measured
- * can move.
+ * The metrics whose steady cost differs from the baseline's by more than they vary. Only metrics that both sides
+ * measured can move.
  *
- * @param lower those that fell, the standard ones first
- * @param higher those that grew, whether or not a limit allows it
+ * @param lower the metrics that fell, the standard ones first
+ * @param higher the metrics that grew, whether or not a limit allows it
  */
 public record Movement(List<MetricId> lower, List<MetricId> higher) {
     /** Nothing moved, or there is nothing to compare with. */
@@ -25,7 +25,7 @@ public record Movement(List<MetricId> lower, List<MetricId> higher) {
         return !lower.isEmpty() && !higher.isEmpty();
     }
 
-    /** Those that grew, then those that fell. */
+    /** The metrics that grew, followed by the metrics that fell. */
     List<MetricId> all() {
         return Stream.concat(higher.stream(), lower.stream()).toList();
     }

@@ -22,7 +22,7 @@ public final class Severity {
     /** Replaces a divisor of zero, so that growth from nothing ranks first. */
     private static final BigDecimal TINY = new BigDecimal("1e-12");
 
-    /** The work explains a metric that grew by up to so many times its own percentage. */
+    /** The work explains a metric that grew by up to this many times its own percentage. */
     private static final BigDecimal FOLLOWS = BigDecimal.valueOf(3);
 
     /** Work that grew by this factor also explains locks, objects, new metrics, and any other up to ten times its factor. */

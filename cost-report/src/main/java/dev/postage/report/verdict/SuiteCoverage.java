@@ -34,17 +34,17 @@ public record SuiteCoverage(
     /**
      * The methods that are to be checked.
      *
-     * @param changed those of the main code that are new or have changed, as far as the baseline can tell
+     * @param changed the methods of the main code that are new or have changed, as far as the baseline can tell
      * @param inBackground the changed methods that were compared on threads that worked for no row
      */
     public record Methods(List<CodeChange> changed, Set<MethodKey> inBackground) {}
 
-    /** The same with other reasons and absent tests. */
+    /** A copy with other reasons and absent tests. */
     public SuiteCoverage withRows(Map<MethodKey, Unchecked> reasons, List<String> absentTests) {
         return new SuiteCoverage(reasons, tolerated, absentTests, methods, outside, lacking);
     }
 
-    /** The same for other changes, such as those of all modules. */
+    /** A copy for other changes, such as those of all modules. */
     public SuiteCoverage withChanged(List<CodeChange> changed) {
         return with(new Methods(changed, methods.inBackground()));
     }
@@ -57,7 +57,7 @@ public record SuiteCoverage(
         return new SuiteCoverage(unchecked, tolerated, absent, other, outside, lacking);
     }
 
-    /** The same for a baseline that lacks these things. */
+    /** A copy for a baseline that lacks these things. */
     public SuiteCoverage withLacking(Set<Lack> lacks) {
         return new SuiteCoverage(unchecked, tolerated, absent, methods, outside, lacks);
     }

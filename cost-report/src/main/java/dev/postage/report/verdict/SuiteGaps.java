@@ -16,7 +16,7 @@ import java.util.Set;
  *
  * @param uncounted the changed methods that ran in no row, each with the name of a thread that ran it
  * @param vanished the endpoints and listeners that no longer get requests
- * @param failing those with fewer successful requests than in the baseline, and more failed ones
+ * @param failing the endpoints and listeners with fewer successful requests than in the baseline, and more failed ones
  */
 public record SuiteGaps(Map<CodeChange, String> uncounted, List<String> vanished, List<String> failing) {
     public static final SuiteGaps NONE = new SuiteGaps(Map.of(), List.of(), List.of());

@@ -58,7 +58,9 @@ public enum Waiver {
         return applyTo(check, "");
     }
 
-    /** The same with a detail, which only counts if the sentence has a place for it. */
+    /**
+     * Returns a copy of the check that holds, with a detail that is used if the waiver's sentence has a place for it.
+     */
     public LimitCheck applyTo(LimitCheck check, String detail) {
         Granted granted = new Granted(this, template.replace(DETAIL, detail));
         return new LimitCheck(

@@ -31,7 +31,7 @@ public final class WideLimits {
     /** The least growth in objects that gets a notice. */
     private static final int NOTABLE_PERCENT = 1;
 
-    /** The same if it is less than one object in each run. */
+    /** The least growth that gets a notice if it is less than one object in each run. */
     private static final int NOTABLE_FRACTION_PERCENT = 5;
 
     public static final Rule<RowLimit> ANY_RUN = new Rule<>(

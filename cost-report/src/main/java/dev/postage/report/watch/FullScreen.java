@@ -90,7 +90,7 @@ public final class FullScreen implements AutoCloseable {
         keys.close();
     }
 
-    /** Its output; empty if it fails. */
+    /** Runs {@code stty} and returns its output; empty if it fails. */
     private static String stty(String... arguments) {
         ProcessBuilder stty =
                 new ProcessBuilder("stty").redirectInput(TERMINAL).redirectError(ProcessBuilder.Redirect.DISCARD);

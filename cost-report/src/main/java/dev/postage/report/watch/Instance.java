@@ -31,7 +31,10 @@ record Instance(Path path) {
     /** How long a JVM that is known to be running may take to write its rows. */
     private static final Duration ROWS_WAIT = Duration.ofMinutes(1);
 
-    /** The same for a detailed snapshot. A million call paths take minutes on a busy machine. */
+    /**
+     * How long a running JVM may take to write a detailed snapshot. A million call paths take minutes on a busy
+     * machine.
+     */
     private static final Duration DETAILS_WAIT = Duration.ofMinutes(10);
 
     private record Owner(long pid, long startMs) {}

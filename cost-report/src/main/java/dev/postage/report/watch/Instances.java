@@ -55,7 +55,7 @@ public record Instances(List<Path> paths) {
         return Files.exists(path) || new Instance(path).isClaimed();
     }
 
-    /** Those that exist at the moment, without duplicates. */
+    /** The instances that exist at the moment, without duplicates. */
     Set<Instance> find() throws IOException {
         Set<Instance> found = new LinkedHashSet<>();
         for (Path path : paths) {

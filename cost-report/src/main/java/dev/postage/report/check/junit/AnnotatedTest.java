@@ -10,7 +10,7 @@ import java.util.List;
  * @param labels the end of the name that stands for the test's arguments; may be empty
  * @param body the test method, as {@code package.Class#method}
  * @param baseline the name of its class's baseline
- * @param limits those of the annotation
+ * @param limits the limits of the annotation
  * @param settings the test JVM's options for assertions and locale if the test fails without them, otherwise empty
  */
 public record AnnotatedTest(

@@ -35,7 +35,7 @@ final class InputReader {
      *
      * @param testClass its binary name
      * @param program runs the test; its last word is the file of its system properties
-     * @param options those that the program has inherited from the test JVM
+     * @param options the JVM options that the program has inherited from the test JVM
      * @throws IOException if the class path or the properties cannot be read
      */
     public TestInputs of(String testClass, Program program, List<String> options) throws IOException {

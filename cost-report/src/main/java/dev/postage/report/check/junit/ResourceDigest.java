@@ -13,7 +13,7 @@ import java.util.zip.CheckedOutputStream;
 
 /** Digests resources without their secrets, and without what differs between two builds of the same sources. */
 public final class ResourceDigest {
-    /** These describe the build, often with its time or commit, or list all of its benchmarks. */
+    /** The resources that describe the build, often with its time or commit, or list all of its benchmarks. */
     private static final Pattern BUILD_INFO = Pattern.compile(
             "META-INF/(BenchmarkList|CompilerHints|MANIFEST\\.MF|maven/.*|build-info\\.properties|.*\\.kotlin_module)|git\\.properties");
 

@@ -52,7 +52,7 @@ public final class ConfigOptions {
     }
 
     /**
-     * The same, for a command that also works without one.
+     * Reads the configuration for a command that also works without one.
      *
      * @param example the command to suggest if there is none
      * @throws ConfigurationException if it is invalid

@@ -176,7 +176,9 @@ public final class ProgramOptions {
                 new CountingRules(deliveryPoints, inside, excluded, chosenThreads(), Clock.WORK, List.of()));
     }
 
-    /** Ends an error about words that name no code, as those for Maven or Gradle do not. */
+    /**
+     * A hint that ends an error message if the arguments name no Java code, and so may be meant for Maven or Gradle.
+     */
     private String orForBuild(List<String> words) {
         boolean forJava = words.isEmpty()
                 || new JavaArguments(words)
@@ -232,7 +234,7 @@ public final class ProgramOptions {
         return smaller;
     }
 
-    /** The same, if the user has chosen it. */
+    /** The {@link #middle} size, if the user has chosen it. */
     public Optional<Long> givenMiddle() {
         return isGiven("--at") ? Optional.of(middle()) : Optional.empty();
     }

@@ -137,7 +137,7 @@ public final class ReportOptions {
         return gate(session, baselines, plans, choosesBaseline() ? baselines.namesWith(names) : List.of(), false);
     }
 
-    /** The same for the scenarios of a configuration, which must all be in its baseline. */
+    /** Builds the gate for the scenarios of a configuration, which must all be in its baseline. */
     public Gate gate(Session session, ScenarioSelection selection) throws LaunchException, IOException {
         Baselines baselines = Baselines.nextTo(selection.configuration().file());
         List<ScenarioPlan> plans =

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 
 /** The option that measures again after each compilation. */
 public final class WatchOption {
-    /** These belong to a single result, and a baseline must not be replaced by accident. */
+    /** The options that belong to a single result. A baseline must not be replaced by accident. */
     private static final List<String> FOR_ONE_RUN =
             List.of("--save-baseline", "--json", "--markdown", "--ratchet", "--timed", "--no-lines", "--tests");
 
@@ -22,7 +22,7 @@ public final class WatchOption {
     private boolean watch;
 
     /**
-     * Whether it was given.
+     * Whether the option was given.
      *
      * @throws UsageException if it is combined with an option for a single run
      */

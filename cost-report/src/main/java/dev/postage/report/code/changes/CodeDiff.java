@@ -50,7 +50,7 @@ public final class CodeDiff {
     }
 
     /**
-     * The same with a choice.
+     * The changes, sorted by class.
      *
      * @param newMethodsDeclare whether a new method with code also counts as a change in the declaration of its class
      */

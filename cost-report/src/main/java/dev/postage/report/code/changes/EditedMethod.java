@@ -21,7 +21,7 @@ import org.objectweb.asm.tree.MethodNode;
  * A new or changed method together with its lambdas.
  *
  * @param lines the numbers of its lines that have code
- * @param changedLines those whose code is new in its class
+ * @param changedLines the lines whose code is new in its class
  * @param kept the callees whose result it stores or returns
  * @param code its instructions and those of its lambdas
  * @param onlyInserts whether it has kept all its lines, and the new ones assign nothing

@@ -167,7 +167,10 @@ public final class Edits {
         return renames;
     }
 
-    /** The same overload, or else the only one that is gone, as after a change of parameters. */
+    /**
+     * The method that an edited one replaces: the same overload, or else the only one that is gone, as after a change
+     * of parameters.
+     */
     private Optional<MethodKey> predecessor(EditedMethod method, List<MethodKey> namesakes) {
         List<MethodKey> present = declaredIn(method.change().key().className())
                 .map(SourceNames::stable)

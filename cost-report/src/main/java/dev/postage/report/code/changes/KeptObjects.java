@@ -9,7 +9,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Tells the code that sets an object up from code that builds one and drops it. A test runs both once. */
+/** Distinguishes code that sets up an object from code that builds one and drops it. A test runs both once. */
 final class KeptObjects {
     private KeptObjects() {}
 
@@ -38,7 +38,10 @@ final class KeptObjects {
                 : Type.getReturnType(call.desc).getDescriptor();
     }
 
-    /** {@code replaceAll} returns a string, and drops the pattern. */
+    /**
+     * Whether a type is worth keeping for reuse. A string is not: {@code replaceAll} returns one, and drops the
+     * pattern.
+     */
     private static boolean isReusable(String descriptor) {
         return descriptor.startsWith("L") && !descriptor.startsWith("Ljava/lang/");
     }

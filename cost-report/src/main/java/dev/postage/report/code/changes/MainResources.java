@@ -52,7 +52,7 @@ public record MainResources(SortedMap<String, SortedSet<String>> digests, boolea
                 : !before.read(name).containsAll(read(name));
     }
 
-    /** What a new save records. Unread resources keep their digests, because reading may depend on chance. */
+    /** What a new save records. Unread resources keep their digests, because reading may be nondeterministic. */
     public MainResources updatedBy(MainResources run, boolean whole) {
         SortedMap<String, SortedSet<String>> all = new TreeMap<>(whole ? Map.of() : digests);
         run.digests.forEach((name, now) -> all.put(name, now.isEmpty() ? read(name) : now));

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param loaded the classes that its JVMs loaded, which may include those of other modules
  * @param built all classes that its build compiled; empty if the build's folders were not found
- * @param data that of each test that has any
+ * @param data the test data digest of each test that has any
  * @param providers the methods that make arguments for tests, and that no test or set-up uses otherwise
  */
 public record ProjectFiles(
@@ -70,7 +70,10 @@ public record ProjectFiles(
         return tests.get(true).stream().map(CompiledClass::name).collect(Collectors.toSet());
     }
 
-    /** The stable key of the method in whose source each of these stands: that around a lambda, or else itself. */
+    /**
+     * Maps each method to the stable key of the method whose source contains it: a lambda's enclosing method, or else
+     * the method itself.
+     */
     public Map<MethodKey, MethodKey> owners(Collection<MethodKey> methods) {
         Map<String, List<MethodKey>> byClass = methods.stream().collect(Collectors.groupingBy(MethodKey::className));
         Map<MethodKey, MethodKey> owners = new HashMap<>();

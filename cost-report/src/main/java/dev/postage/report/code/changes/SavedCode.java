@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param inventory the rest of the main code
  */
 public record SavedCode(SortedMap<String, List<SavedMethod>> classes, Inventory inventory) {
-    /** That of a baseline which does not know its code. */
+    /** The code of a baseline that has not recorded any. */
     public static final SavedCode NONE = new SavedCode(Collections.emptySortedMap(), Inventory.NONE);
 
     /** The digests of a whole suite, with what each method cost in its tests. */
@@ -49,7 +49,10 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes, Inventory 
         return new SavedCode(classes, Inventory.NONE);
     }
 
-    /** A suffix such as {@code /3fa2} that tells a method from its overloads among these methods; empty if it has none. */
+    /**
+     * A suffix such as {@code /3fa2} that distinguishes a method from its overloads among these methods; empty if it
+     * has none.
+     */
     public static String overload(MethodKey method, List<MethodCode> methods) {
         boolean overloaded = methods.stream()
                 .map(MethodCode::key)

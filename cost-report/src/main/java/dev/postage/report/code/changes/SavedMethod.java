@@ -26,7 +26,7 @@ public record SavedMethod(
             .thenComparing(SavedMethod::exact);
 
     /**
-     * The short digests that tell which parts of a method have changed.
+     * The short digests that show which parts of a method have changed.
      *
      * @param lines the tokens of its lines, one after the other
      * @param calls the tokens of its calls and allocations, one after the other

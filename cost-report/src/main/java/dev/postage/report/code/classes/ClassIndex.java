@@ -69,7 +69,9 @@ public final class ClassIndex {
         return own.containsKey(type);
     }
 
-    /** The same instance for each call; empty if the class is neither indexed nor on the class path. */
+    /**
+     * Finds a class, and returns the same instance on each call; empty if it is neither indexed nor on the class path.
+     */
     public Optional<ClassNode> find(String type) {
         return entry(type).map(entry -> nodes.computeIfAbsent(type, _ -> entry.parser.get()));
     }

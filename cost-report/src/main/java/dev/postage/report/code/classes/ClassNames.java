@@ -49,7 +49,9 @@ public record ClassNames(Map<String, String> replacements) {
         return replacements.isEmpty() ? type : type.replacedBy(parse(type, ClassReader.SKIP_FRAMES));
     }
 
-    /** The same as a copy that the caller may change, read with these options of {@link ClassReader}. */
+    /**
+     * Returns the renamed class as a tree that the caller may change, read with these options of {@link ClassReader}.
+     */
     public ClassNode parse(CompiledClass type, int options) {
         ClassNode renamed = new ClassNode();
         new ClassReader(type.bytes()) {

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** The edges between the instructions of a method, which are known by their positions. */
+/** A method's control flow graph. Instructions are identified by their index. */
 public final class ControlFlow {
     private final Map<Integer, Set<Integer>> normal = new HashMap<>();
     private final Map<Integer, Set<Integer>> successors = new HashMap<>();
@@ -48,13 +48,13 @@ public final class ControlFlow {
         return body;
     }
 
-    /** Whether a loop can take another turn after an instruction in it has succeeded, which a retry does not. */
+    /** Whether a loop can run another iteration after one of its instructions has succeeded. A retry loop cannot. */
     public boolean loopContinuesAfter(int instruction, NavigableSet<Integer> loop) {
         return loop.contains(instruction)
                 && reached(instruction, normal, loop::contains).contains(loop.first());
     }
 
-    /** Whether a jump decides if a later instruction runs before the next turn of a loop. */
+    /** Whether a jump decides if a later instruction runs in the current iteration of a loop. */
     public boolean decides(int jump, int instruction) {
         return normal.getOrDefault(jump, Set.of()).stream()
                         .map(next -> next > jump

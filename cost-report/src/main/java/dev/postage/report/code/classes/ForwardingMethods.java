@@ -30,7 +30,7 @@ public final class ForwardingMethods implements Opcodes {
     private final Map<String, CompiledClass> classes;
     private final Map<MethodKey, Boolean> known = new HashMap<>();
 
-    /** @param classes those of the project, by their binary names */
+    /** @param classes the project's classes, by their binary names */
     public ForwardingMethods(Map<String, CompiledClass> classes) {
         this.classes = classes;
     }

@@ -71,7 +71,10 @@ public final class GeneratedMethods {
                                         && call.bsm.getOwner().equals("java/lang/runtime/ObjectMethods")));
     }
 
-    /** Those of records, enums and local classes also store or pass on their parameters. */
+    /**
+     * Whether a constructor is one that the compiler generates. Those of records, enums and local classes also store or
+     * pass on their parameters.
+     */
     private static boolean isImplicitConstructor(ClassNode type, MethodNode method) {
         boolean passesOn = type.outerClass != null || (type.access & (Opcodes.ACC_ENUM | Opcodes.ACC_RECORD)) != 0;
         List<Integer> opcodes = opcodes(method);

@@ -45,7 +45,7 @@ public record InliningMethod(MethodCode method, Set<Origin> origins, String ownD
     }
 
     /**
-     * Those of these classes, unless they only inline Kotlin's standard library.
+     * The methods of these classes that inline code, unless it is only from Kotlin's standard library.
      *
      * @param built the other classes of their module
      */

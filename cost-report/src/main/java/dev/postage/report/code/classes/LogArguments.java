@@ -100,7 +100,7 @@ public final class LogArguments {
     }
 
     /**
-     * The same for any method with the callee's name, and for all that those call in these classes.
+     * Whether any method with the callee's name changes state, directly or through what it calls in these classes.
      *
      * @param callee as in a {@link SourceSite}
      * @param classes by binary name

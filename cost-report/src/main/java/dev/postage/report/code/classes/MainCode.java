@@ -34,10 +34,10 @@ public final class MainCode {
     /**
      * A method with its class.
      *
-     * @param owner the name of the method in whose source it stands: its own, unless it is a lambda
+     * @param owner the name of the enclosing method if this is a lambda; otherwise its own name
      */
     public record Method(ClassNode type, MethodNode node, String owner) {
-        /** The same for a method, its overloads and their lambdas, at every commit. */
+        /** A name that a method shares with its overloads and their lambdas, at every commit. */
         public String family() {
             return SourceNames.stable(type.name) + "#" + owner;
         }
@@ -76,7 +76,7 @@ public final class MainCode {
             return instructions().flatMap(each -> Target.of(each).stream());
         }
 
-        /** Where it creates a lambda or method reference with the name of this {@code Class#method}. */
+        /** The instructions that create a lambda or method reference with the name of this {@code Class#method}. */
         public Stream<AbstractInsnNode> functionsNamed(String function) {
             return instructions()
                     .filter(each -> each instanceof InvokeDynamicInsnNode
@@ -123,7 +123,7 @@ public final class MainCode {
         return index;
     }
 
-    /** Whether it has a class with this internal name. */
+    /** Whether the main code has a class with this internal name. */
     public boolean has(String type) {
         return index.has(type);
     }
@@ -140,7 +140,7 @@ public final class MainCode {
                 .anyMatch(file -> texts.stream().anyMatch(file::contains));
     }
 
-    /** Those that a class declares; none if it is not the project's. */
+    /** The methods that a class declares; none if the class is not the project's. */
     public List<Method> methodsOf(String type) {
         return has(type) ? methods.computeIfAbsent(type, this::parse) : List.of();
     }
@@ -176,8 +176,8 @@ public final class MainCode {
     }
 
     /**
-     * The lambdas and method references behind its calls of interfaces. Those of an interface outside the project, such
-     * as {@code Function}, are too many, so they only count if an initialiser of the method's class creates them.
+     * The lambdas and method references that a method's interface calls may run. An interface outside the project, such
+     * as {@code Function}, has too many, so they only count if an initialiser of the method's class creates them.
      */
     private Stream<Target> functionsCalledBy(Method method) {
         return method.instructions()

@@ -94,7 +94,7 @@ public final class MethodDigester extends MethodVisitor {
                 .token();
     }
 
-    /** The same for an allocation of the class with this binary name. */
+    /** The token of an allocation of the class with this binary name. */
     public static String tokenOfAllocation(String className) {
         return new Digest().name(className.replace('.', '/')).token();
     }

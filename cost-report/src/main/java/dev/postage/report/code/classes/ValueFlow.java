@@ -80,7 +80,7 @@ public final class ValueFlow extends SourceInterpreter {
         return index < all.size() ? all.get(index).insns : Set.of();
     }
 
-    /** The same for all operands. */
+    /** The instructions that may have produced any operand of an instruction. */
     public Stream<AbstractInsnNode> inputs(AbstractInsnNode user) {
         return operands.getOrDefault(user, List.of()).stream().flatMap(value -> value.insns.stream());
     }
@@ -163,7 +163,7 @@ public final class ValueFlow extends SourceInterpreter {
         return new SourceSite("", start instanceof LineNumberNode number ? number.line : 0, "", callee);
     }
 
-    /** These elements, and all that repeated steps lead to. */
+    /** The transitive closure: the start elements, and all that repeated steps reach from them. */
     public static <T> Set<T> closure(Collection<T> start, Function<T, Stream<T>> step) {
         Set<T> reached = new HashSet<>(start);
         for (List<T> open = new ArrayList<>(start); !open.isEmpty(); ) {

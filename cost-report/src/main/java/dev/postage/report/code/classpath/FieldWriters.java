@@ -41,7 +41,7 @@ public final class FieldWriters {
         }
     }
 
-    /** @param methods those that are not on the class path are left out */
+    /** @param methods any that are not on the class path are left out */
     public FieldWriters(ClassFiles classes, Set<MethodKey> methods) {
         this.classes = classes;
         for (ClassFile file : classes.declaring(methods)) {

@@ -24,7 +24,7 @@ public final class JdkClassDigest {
     /**
      * The digest in hexadecimal.
      *
-     * @param classNames those that the JDK does not have are left out
+     * @param classNames any that the JDK does not have are left out
      * @throws IOException if the JDK's modules cannot be read
      */
     public static String of(Path javaHome, Collection<String> classNames) throws IOException {

@@ -17,7 +17,7 @@ public final class OutermostMethods {
     private OutermostMethods() {}
 
     /**
-     * Those that take a message and that none of the others calls, with the ones that call most of the others first.
+     * The methods that take a message and that none of the others calls. Those that call most of the others come first.
      *
      * @param methods the methods that ran once for each message
      */

@@ -13,32 +13,36 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A comment that is addressed to Postage, or looks as if it were. This class has the syntax of all kinds.
+ * A source comment for Postage, such as {@code postage:hot}, or one that looks like an attempt at it. This class parses
+ * all kinds.
  *
- * @param path of its file, with forward slashes
+ * @param path the file's path, with forward slashes
  * @param source the text of that file, whose lines end with a line feed
- * @param position that of the start of its line in the text
+ * @param position the offset in {@code source} at which the directive's line starts
  */
 public record Directive(String path, String source, int position, Kind kind) {
     /** The extensions of the files to search. They include languages whose directives only get a warning. */
     public static final List<String> EXTENSIONS =
             List.of("java kt groovy scala kts aj xtend clj cljc js ts py rb go rs c cpp cs".split(" ", 0));
 
-    /** A POSIX extended expression that finds every line with a directive and few others, if case is ignored. */
+    /** A POSIX extended regular expression that, ignoring case, matches every line with a directive and few others. */
     public static final String CLUE = "postage *:|(^|[/*#;])[^a-z\"]*postage[^a-z/]|p[a-z]{4,7}: ?(hot|ignore)"
             + "|postage(hot|ignore)|(hot|ignore) *: *postage|p[^ -~]o[^ -~]s[^ -~]t"; // UTF-16
 
-    /** A word that may be our name, and the next one. A closing quote or tag shows that a directive is only mentioned. */
+    /**
+     * Matches a word that may be "postage", and the word after it. A closing quote or tag after those means that the
+     * comment only mentions a directive.
+     */
     private static final Pattern WORDS = Pattern.compile("(?im)(?<start>^[\\h/*#;@]*+)?\\b(?<name>p[a-z]{4,7})"
             + "(?=(?<gap>[\\h:=_-]++|\\.)(?<word>[a-z]++(?:-\\w++)*+)(?![`'\"}<])(?<more>\\h++\\w)?)");
 
-    /** A comment with no other words than those of a directive, whatever its punctuation. */
+    /** Matches a comment that consists only of a directive's words, with any punctuation. */
     private static final Pattern BARE =
             Pattern.compile("(?i)\\W*+(postage\\W*+(hot|ignore)|(hot|ignore) *: *postage)\\W*+");
 
     private static final Pattern FOREIGN_COMMENT = Pattern.compile("(?m)(?://|/\\*|#|;;|^\\h*+\\*).*");
 
-    /** A line with nothing but closing brackets, or with the head of a type or method. */
+    /** Matches a line that has only closing brackets, or the header of a type or method. */
     private static final Pattern NO_STATEMENT = Pattern.compile("[\\s});]*+|(?:[\\w\\s]*\\b"
             + "(?:package|import|class|interface|enum|public|protected|private|void|fun)\\s"
             + "|\\s*+(?!(?:else|new|return|throw)\\b)\\w[\\w.<>\\[\\]]*+ \\w++\\((?=.*\\{))[^={]*+\\{?\\s*+");
@@ -74,7 +78,7 @@ public record Directive(String path, String source, int position, Kind kind) {
         return directives;
     }
 
-    /** Drops a byte order directive and the zero bytes of UTF-16, and ends each line with a line feed. */
+    /** Drops a byte order mark and the zero bytes of UTF-16, and ends each line with a line feed. */
     static String normalised(String text) {
         return text.replaceAll("[\\x00\\uFEFF\\uFFFD]", "").replaceAll("\r\n?", "\n");
     }
@@ -91,7 +95,7 @@ public record Directive(String path, String source, int position, Kind kind) {
         if (prefix && word.equals("hot") && first) {
             return Optional.of(Kind.HOT);
         }
-        // other tools want their own directives first, so this one may stand anywhere in a comment
+        // other tools want their own directives first, so this one may appear anywhere in a comment
         if (prefix && word.equals("ignore") && (first || joined || last)) {
             return Optional.of(Kind.IGNORE);
         }
@@ -122,13 +126,16 @@ public record Directive(String path, String source, int position, Kind kind) {
         return source.lastIndexOf('\n', position - 1) + 1;
     }
 
-    /** Whether it silences the advice on a line: its own, or else the next one with code. */
+    /**
+     * Whether this directive suppresses the advice on a line. It applies to its own line, or else to the next with
+     * code.
+     */
     public boolean silences(int line) {
         return kind == Kind.IGNORE
                 && line == line() + codeLines().takeWhile(String::isBlank).count();
     }
 
-    /** Whether it silences a line of the kind that can get advice. */
+    /** Whether this directive suppresses advice, and applies to a line that can get any. */
     boolean silencesStatement() {
         if (kind != Kind.IGNORE) {
             return false;
@@ -145,12 +152,12 @@ public record Directive(String path, String source, int position, Kind kind) {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    /** From 1. */
+    /** The line number, from 1. */
     int line() {
         return 1 + (int) source.substring(0, position).lines().count();
     }
 
-    /** Such as {@code Decoder.java:12}. */
+    /** The file name and line, such as {@code Decoder.java:12}. */
     String place() {
         return fileName() + ":" + line();
     }

@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The directives in some files. Each gets a warning, unless the code that reads its kind accepts it. Not thread-safe. */
+/**
+ * The directives in a set of source files. Each causes a warning unless the code that handles its kind {@linkplain
+ * #accept accepts} it. Not thread-safe.
+ */
 public final class Directives {
     /** What to do about each directive that has not been accepted. */
     private final Map<Directive, String> open = new LinkedHashMap<>();
@@ -36,12 +39,15 @@ public final class Directives {
                 .toList();
     }
 
-    /** Records that a directive has had its effect, or that this run had no need of it. */
+    /** Records that a directive has taken effect, or that this run did not need it. */
     public void accept(Directive directive) {
         open.remove(directive);
     }
 
-    /** Accepts each silencing comment on a line that can get advice. That suits a run that sees only some advice. */
+    /**
+     * Accepts every {@code postage:ignore} on a line that can get advice, for runs that produce only part of the
+     * advice.
+     */
     public void acceptWellPlacedSilencers() {
         open.keySet().removeIf(Directive::silencesStatement);
     }

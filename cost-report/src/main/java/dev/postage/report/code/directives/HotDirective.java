@@ -13,11 +13,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the declaration that a directive makes hot, which begins on the directive's line or below it. */
+/** A {@code postage:hot} directive, and a parser for the declaration that begins on its line or below it. */
 public record HotDirective(Directive directive) {
     private static final Pattern ANNOTATION = Pattern.compile("@(?!interface\\b)[\\w.:]++");
 
-    /** Modifiers and types, and then the name. */
+    /** Matches the modifiers, return type and name of a method. */
     private static final Pattern HEAD = Pattern.compile("([^;={}()]*?)(`[^`]+`|[\\p{L}\\p{N}_$]++)\\s*+\\(");
 
     /** What may follow the parameters of a method with code. A Kotlin declaration does not end with a semicolon. */
@@ -61,7 +61,7 @@ public record HotDirective(Directive directive) {
         }
     }
 
-    /** Empty if anything but a method follows. */
+    /** Parses the declaration that follows the directive; empty if that is not a method or constructor. */
     Optional<Declaration> declaration() {
         String code = codeOf(directive.source());
         Matcher head = HEAD.matcher(code).region(directive.position(), code.length());
@@ -117,7 +117,7 @@ public record HotDirective(Directive directive) {
         return end;
     }
 
-    /** The place of the same declaration in another version of the file, whether or not it is marked there. */
+    /** Finds the same declaration in another version of the file, whether or not it has a directive there. */
     Optional<HotDirective> movedTo(String other) {
         String code = codeOf(other);
         return declaration().stream()
@@ -131,7 +131,7 @@ public record HotDirective(Directive directive) {
                 .findFirst();
     }
 
-    /** Whether a class was compiled from its file, as far as names tell. */
+    /** Whether a class was compiled from this directive's file, judging by the names of the file, package and class. */
     boolean isSourceOf(CompiledClass type) {
         String topLevel = type.name().replaceAll(".*\\.|\\$.*", "");
         boolean inFile = type.sourceFile().isEmpty()

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Finds the methods of the main code that directives and names make hot. Not thread-safe. */
+/** Finds the hot methods of the main code, from {@code postage:hot} directives and from names. Not thread-safe. */
 public final class HotMethodFinder {
     private final List<CompiledClass> classes;
     private final MainCode code;
@@ -37,7 +37,7 @@ public final class HotMethodFinder {
     }
 
     /**
-     * Adds the hot directives in today's sources, and accepts those that belong to a method.
+     * Adds the hot directives in the current sources, and accepts those that belong to a method.
      *
      * @param skipped whether the build had no need to compile the file at a path
      */
@@ -60,10 +60,10 @@ public final class HotMethodFinder {
     }
 
     /**
-     * Adds a directive of the base, after today's.
+     * Adds a hot directive of the base commit. Call this after the current directives have been added.
      *
-     * @param today the text that its file has now
-     * @param successors today's keys of the methods that the base ran
+     * @param today the current text of the directive's file
+     * @param successors the current keys of the methods that the base ran
      */
     public void addEarlier(HotDirective directive, String today, Map<MethodKey, MethodKey> successors) {
         Optional<HotDirective.Declaration> declared = directive.declaration();
@@ -84,7 +84,7 @@ public final class HotMethodFinder {
         }
     }
 
-    /** Today's directives on methods of the same name, in the same class. */
+    /** The current directives on methods with the same name and class as this directive's method. */
     private Stream<HotDirective> namesakes(HotDirective directive) {
         return directives.stream()
                 .filter(other ->
@@ -95,7 +95,10 @@ public final class HotMethodFinder {
                                 .equals(directive.declaration().map(HotDirective.Declaration::types)));
     }
 
-    /** Its declaration has changed, so an overload is only spared if today's directives tell them apart. */
+    /**
+     * Finds the methods that may have replaced one whose declaration has changed. All overloads qualify, unless a
+     * current directive selects one of them.
+     */
     private List<MainCode.Method> successorsOf(HotDirective directive, Map<MethodKey, MethodKey> successors) {
         if (namesakes(directive).findAny().isPresent()) {
             return List.of();
@@ -113,9 +116,10 @@ public final class HotMethodFinder {
     }
 
     /**
-     * Adds the methods of a name such as {@code Decoder#decode}. The class may have its package, and its outer classes.
+     * Adds the methods that match a name such as {@code Decoder#decode}. The class name may include its package and
+     * outer classes.
      *
-     * @return whether there are any
+     * @return whether any method matches
      */
     public boolean add(String name) {
         String[] parts = name.split("#", 2);
@@ -127,12 +131,12 @@ public final class HotMethodFinder {
         return !methods.isEmpty();
     }
 
-    /** Whether the class of such a name is among those that were built. */
+    /** Whether the class in a name such as {@code Decoder#decode} was built. */
     public boolean hasClassOf(String name) {
         return classes.stream().anyMatch(type -> isCalled(type, name.split("#", 2)[0]));
     }
 
-    /** Says that a name matches no method, and what it may stand for. */
+    /** The error message for a name that matches no method, with a suggestion. */
     public String whyUnknown(String name) {
         String typed = name.replaceFirst("^[^#]*[.$]", "");
         List<String> known = classes.stream()
@@ -155,7 +159,10 @@ public final class HotMethodFinder {
         return ("." + type.name().replace('$', '.')).endsWith("." + name.replace('$', '.'));
     }
 
-    /** Overloads are told apart by their lines. A method without code has none, but stands for its implementations. */
+    /**
+     * The methods that a directive makes hot. Line numbers distinguish overloads. An abstract method has no lines, and
+     * is replaced by its implementations.
+     */
     private List<MainCode.Method> methodsAt(HotDirective directive) {
         if (directive.declaration().filter(HotDirective.Declaration::hasBody).isEmpty()) {
             return likeliest(directive, named(directive).filter(MainCode.Method::isAbstract))
@@ -178,8 +185,8 @@ public final class HotMethodFinder {
     }
 
     /**
-     * Tells namesakes without line numbers apart by their class and parameters. A trait that none of them has is
-     * ignored, because compilers add parameters and erase types.
+     * Chooses among methods of the same name that have no line numbers, by their class and parameters. A criterion that
+     * none of them meets is ignored, because compilers add parameters and erase types.
      */
     private static Stream<MainCode.Method> likeliest(HotDirective directive, Stream<MainCode.Method> namesakes) {
         List<MainCode.Method> left = namesakes.toList();
@@ -224,7 +231,7 @@ public final class HotMethodFinder {
         return code.implementations(target).stream().flatMap(this::behindBridge);
     }
 
-    /** A bridge is not counted. */
+    /** Replaces a bridge method, which is not counted, with the method that it calls. */
     private Stream<MainCode.Method> behindBridge(MainCode.Method method) {
         return (method.node().access & Opcodes.ACC_BRIDGE) == 0
                 ? Stream.of(method)
@@ -238,12 +245,12 @@ public final class HotMethodFinder {
                 .filter(method -> (method.node().access & Opcodes.ACC_BRIDGE) == 0);
     }
 
-    /** Sentences on the hot methods of the base that are gone. */
+    /** The warnings about hot methods of the base that no longer exist. */
     public List<String> warnings() {
         return List.copyOf(warnings);
     }
 
-    /** The methods so far, sorted by name. */
+    /** The hot methods that have been added, sorted by name. */
     public List<HotPath> paths() {
         // anonymous classes share their keys
         return Stream.concat(marked.stream(), named.stream())

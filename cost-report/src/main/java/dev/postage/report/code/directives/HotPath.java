@@ -10,13 +10,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A hot method, with all that it may call as far as the class files show. The keys are stable.
+ * A hot method, with every method that it may call according to the class files. The keys are stable names.
  *
- * @param reach the methods of the main code, including itself
- * @param direct those that it reaches by calls with only one possible target, and so not through an interface, an
- *     overridden method or a function
- * @param usesLibraries whether any of them calls a class outside the project and the JDK
- * @param byName whether it is only hot with all its overloads, so that a test of any of them will do
+ * @param reach the methods of the main code that it may call, and the hot method itself
+ * @param direct the methods that it reaches through calls with only one possible target, so not through an interface,
+ *     an overridden method or a function
+ * @param usesLibraries whether any method in {@code reach} calls a class outside the project and the JDK
+ * @param byName whether it was selected only by name, along with all its overloads, so that a test of any overload is
+ *     enough
  */
 public record HotPath(
         MethodKey method, Set<MethodKey> reach, Set<MethodKey> direct, boolean usesLibraries, boolean byName) {
@@ -37,7 +38,7 @@ public record HotPath(
                 byName);
     }
 
-    /** Whether it may call an edited method or an upgraded library. */
+    /** Whether the hot method may call an edited method or an upgraded library. */
     public boolean mayCallChange(Edits edits, boolean otherLibraries) {
         return (otherLibraries && usesLibraries)
                 || !Collections.disjoint(reach, edits.methods().keySet());

@@ -3,11 +3,11 @@ package dev.postage.report.code.loops;
 /**
  * A use of a database or a server.
  *
- * @param certain whether it is of its kind. No stands for a mere possibility, which only shows what code could do
+ * @param certain whether it really is of this kind. "No" means a mere possibility, which only shows what code could do
  *     before a change
  * @param callee such as {@code OrderRepository.findById}
- * @param subject tells it from other uses at any commit: the project's declared method, an association, or a text in
- *     the code. Empty while only a caller can tell
+ * @param subject distinguishes it from other uses at any commit: the project's declared method, an association, or a
+ *     text in the code. Empty if it depends on the caller
  * @param statement its SQL or JPQL, if the code or a mapper file has it
  */
 record Access(ItemCall.Kind kind, Answer certain, String callee, String subject, String statement) {

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /**
  * What a project's main resources declare about its use of a database.
  *
- * @param statements those of MyBatis's mapper files, by {@code package/Mapper#method}. Each starts with its tag
+ * @param statements the statements in MyBatis's mapper files, by {@code package/Mapper#method}. Each starts with its
+ *     tag
  * @param loadsInBatches whether Hibernate is told to load all associations for many owners at once
  */
 public record DataMappings(Map<String, String> statements, boolean loadsInBatches) {

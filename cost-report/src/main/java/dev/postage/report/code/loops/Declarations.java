@@ -21,7 +21,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Tells from libraries' interfaces, annotations and mapper files which methods use a database or a server. */
+/** Infers from libraries' interfaces, annotations and mapper files which methods use a database or a server. */
 record Declarations(MainCode code, DataMappings mappings) {
     /** A request whose verb is up to the code around it. */
     static final Answer NO_VERB = Answer.unknown("whether the request reads or writes");
@@ -31,7 +31,7 @@ record Declarations(MainCode code, DataMappings mappings) {
 
     /** What a method is declared to do; empty if nothing says so, or if the project has its code. */
     Optional<Access> of(Target target) {
-        // the code behind a Feign client is only its fallback
+        // the only implementation of a Feign client is its fallback
         if (!code.implementations(target).isEmpty() && !code.mentions(target.owner(), "/FeignClient;")) {
             return Optional.empty();
         }
@@ -96,7 +96,7 @@ record Declarations(MainCode code, DataMappings mappings) {
         return suggests ? Optional.of(plain.as(QUERY, doubt)) : Optional.empty();
     }
 
-    /** Those in the project's own types, the nearest first. */
+    /** The declarations of a call's target in the project's own types, the nearest first. */
     Stream<MethodNode> declarationsOf(Target target) {
         return code.index()
                 .lineage(target.owner())

@@ -12,7 +12,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
- * Tells where the elements of a collection, array or stream come from.
+ * Finds out where the elements of a collection, array or stream come from.
  *
  * @param givesConstants whether a field or a method of the project only ever gives constants
  */
@@ -20,7 +20,7 @@ record Elements(ValueFlow flow, Predicate<AbstractInsnNode> givesConstants) {
     private static final String COLLECTIONS = "java/util/.*|java/lang/Iterable|kotlin/.*|com/google/common/collect/.*";
     private static final String LITERAL = "of|ofNullable|ofEntries|singleton.*|(list|set|sequence)Of.*";
 
-    /** These give other elements than their first operand has. */
+    /** The methods whose result has other elements than their first operand. */
     private static final String NO_VIEW = "get.*|next|poll|remove|orElse.*|compute.*|concat|plus|flatten|first|last";
 
     /** A consumer's batch of messages and a selector's channels are not the items of one message. */
@@ -28,7 +28,7 @@ record Elements(ValueFlow flow, Predicate<AbstractInsnNode> givesConstants) {
 
     /** The origin of elements. A value that can have several has the last of them. */
     enum Origin {
-        /** They are written out in the code, or there is at most one. */
+        /** The elements are written out in the code, or there is at most one. */
         CONSTANTS,
         /** A range, whose numbers may be those of pages. */
         COUNTER,

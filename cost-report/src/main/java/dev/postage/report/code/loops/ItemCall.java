@@ -33,7 +33,7 @@ public record ItemCall(Use use, Route route, Answer certain, boolean tested) {
      * The use of a database or server.
      *
      * @param callee the method that the last line calls, such as {@code OrderRepository.findById}
-     * @param subject tells it from the other uses in that loop, at any commit
+     * @param subject distinguishes it from the other uses in that loop, at any commit
      * @param statements the SQL that it was seen to run, or else that of its declaration
      */
     public record Use(Kind kind, String callee, String subject, SortedSet<String> statements) {}

@@ -30,7 +30,7 @@ public final class ItemCalls {
     private final Set<String> loopingCallees = new HashSet<>();
     private final List<ItemCall> all;
 
-    /** @param paths those that the tests of this commit have recorded */
+    /** @param paths the call paths that the tests of this commit have recorded */
     public ItemCalls(MainCode code, DataMappings mappings, Collection<ReadPath> paths) {
         this(code, mappings, paths, Optional.empty());
     }
@@ -56,14 +56,17 @@ public final class ItemCalls {
         return all;
     }
 
-    /** The same for the class files alone, of any commit, with what this commit's tests have shown about libraries. */
+    /**
+     * The uses in the class files of any commit, judged by that code alone and by what this commit's tests have shown
+     * about libraries.
+     */
     public List<ItemCall> allIn(MainCode code, DataMappings mappings) {
         return new ItemCalls(code, mappings, List.of(), Optional.of(this)).all;
     }
 
     /**
-     * Leaves out each outer loop around the same read, which adds nothing until the inner one is fixed. Of the possible
-     * reads behind one call, it keeps the nearest.
+     * Leaves out each outer loop around the same read, which adds nothing until the inner one is fixed. Of the reads
+     * that one call may lead to, it keeps the nearest.
      */
     public static List<ItemCall> innermost(List<ItemCall> calls) {
         Set<List<Object>> seen = new HashSet<>();
@@ -103,7 +106,7 @@ public final class ItemCalls {
                 .filter(chain -> chain.access().kind() != ItemCall.Kind.WRITE)
                 .map(chain -> chain.head().at())
                 .collect(Collectors.toSet());
-        // a stream is run by the same few methods wherever it is, so only the function tells what they repeat
+        // a stream is run by the same few methods wherever it is, so only the function shows what they repeat
         ItemLoops items = new ItemLoops(
                 loops,
                 call -> recordedPaths.looping.contains(call)

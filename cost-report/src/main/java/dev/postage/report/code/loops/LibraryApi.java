@@ -70,7 +70,7 @@ final class LibraryApi {
     }
 
     /**
-     * Those of all rows that have a member, in their order.
+     * The effects of all rows that list a member, in the order of the rows.
      *
      * @param details the types of its parameters, or its elements as {@code name=value}
      */

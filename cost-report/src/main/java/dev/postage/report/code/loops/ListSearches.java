@@ -17,7 +17,7 @@ public final class ListSearches {
 
     private ListSearches() {}
 
-    /** Their lines and callees. */
+    /** The line and callee of each search in a method. */
     public static Stream<SourceSite> findIn(MethodNode method) {
         ValueFlow flow = new ValueFlow(method);
         // a list that comes out of a map is only cast to Collection

@@ -50,7 +50,7 @@ public final class LoopHistory {
     public Answer isNew(ItemCall call, boolean startChanged, boolean loopChanged, boolean wayChanged) {
         List<ItemCall> gained = without(now, before, call.home(), call);
         if (readsIn(now, call.home(), call).noneMatch(each -> resemble(each, call))) {
-            // only a test shows it, as behind an event
+            // only a test can show this call, for example if an event triggers it
             return wayChanged && readsIn(before, call.home(), call).findAny().isEmpty() ? Answer.YES : Answer.NO;
         }
         List<ItemCall> lost = before.keySet().stream()

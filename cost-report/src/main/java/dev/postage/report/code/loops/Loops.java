@@ -27,7 +27,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
- * Tells the loops of one method that repeat a call for each item from those that don't grow with the data.
+ * Distinguishes the loops of one method that repeat a call for each item from those that don't grow with the data.
  *
  * <p>A loop is over pages or attempts if it takes no element from a collection, or ends once the call succeeds. It is
  * over chunks if its elements are collections, its index skips elements, or it fills and empties a batch, so a read for
@@ -57,7 +57,7 @@ public final class Loops {
     record Loop(AbstractInsnNode start, AbstractInsnNode item) {}
 
     /**
-     * @param isEnum tells that of a type by its internal name
+     * @param isEnum whether the type with this internal name is an enum
      * @param isConstant whether a field or a method of the project only ever gives constants
      */
     Loops(MethodNode method, Predicate<String> isEnum, Predicate<AbstractInsnNode> isConstant) {
@@ -222,7 +222,10 @@ public final class Loops {
                 : isData(origin, elementOf(function));
     }
 
-    /** The same for a call whose function is unknown. It may load the lazy collections of a {@code flatMap}. */
+    /**
+     * Whether a call whose function is unknown iterates over items. Such a call may load the lazy collections of a
+     * {@code flatMap}.
+     */
     boolean iteratesItems(AbstractInsnNode call) {
         return isData(elements.originOf(flow.operand(call, 0), false), "");
     }

@@ -70,7 +70,10 @@ final class Preloads {
                         .anyMatch(entity::equals);
     }
 
-    /** Those that a call is declared to return, that its repository manages, or whose class is among these values. */
+    /**
+     * The entities that a call is declared to return, that its repository manages, or whose class is among these
+     * values.
+     */
     private Stream<String> entitiesAt(Site site, Stream<AbstractInsnNode> values) {
         MainCode.Target target = site.target();
         // javac names the library's interface in a method reference, and the project's only as what it captures

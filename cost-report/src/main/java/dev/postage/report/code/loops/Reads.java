@@ -120,7 +120,7 @@ final class Reads {
         return Optional.of(access.as(statement == SqlKind.QUERY ? QUERY : WRITE, Answer.YES));
     }
 
-    /** The same for the batches of one association, of which the last may have a single owner. */
+    /** A key that is equal for all batches of one association, of which the last may have a single owner. */
     private static String withoutCondition(ReadPath path) {
         return path.steps() + path.statement().replaceFirst("(?is) where .*", "");
     }
@@ -222,7 +222,10 @@ final class Reads {
                 .collect(Collectors.toSet());
     }
 
-    /** What a site's operands were computed from, the nearest first, with the code of so many levels of its helpers. */
+    /**
+     * What a site's operands were computed from, the nearest first, with the code of the given number of levels of its
+     * helpers.
+     */
     private Stream<AbstractInsnNode> sourcesOf(Site site, int levels) {
         Loops own = loops.of(site.method());
         return own.flow.sourcesOf(site.at()).stream()

@@ -14,15 +14,15 @@ import java.util.stream.Stream;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
-/** Finds the call paths that the agent has recorded in the class files. Not thread-safe. */
+/** Maps the call paths that the agent recorded at run time to call sites in the class files. Not thread-safe. */
 final class RecordedPathResolver {
     private static final Pattern MEMOISING = Pattern.compile("kotlin\\.\\w*Lazy.*|com\\.google\\..*Memoizing.*"
             + "|org\\.springframework\\..*(SingletonSupplier|\\.Lazy)#.*");
 
-    /** The agent counts these before the callee has a frame. */
+    /** The names of calls that the agent counts in the caller, so that the recorded path has no callee for them. */
     private static final String COUNTED_BY_CALLER = "execute.*|send.*";
 
-    /** The calls of libraries that were seen to repeat the rest of a path for each element. */
+    /** The library calls that the agent saw running the rest of a path once for each element. */
     final Set<AbstractInsnNode> looping = new HashSet<>();
 
     private final MainLoops loops;
@@ -32,8 +32,9 @@ final class RecordedPathResolver {
     }
 
     /**
-     * The sites of a path, the outermost first; none if the class files lack the last. Other missing frames, such
-     * as a weaver's, are left out, and so is all that leads to a value which is only computed once.
+     * Returns the call sites of a path, outermost first, or an empty list if its last frame is not in the class files.
+     * Other missing frames, such as those that AspectJ generates, are skipped. The frames that lead to a memoised value
+     * are dropped too, because it is computed only once.
      */
     List<Site> sitesOf(ReadPath path) {
         List<Site> sites = new ArrayList<>();
@@ -52,7 +53,10 @@ final class RecordedPathResolver {
         return last.isPresent() ? sites : List.of();
     }
 
-    /** A stack trace hides the class of a lambda, so the next frame of a function's call has another name. */
+    /**
+     * Returns the calls on a step's line that may be the recorded one, likeliest first. If no name matches, any
+     * interface call outside {@code java.util} may be: a stack trace hides a lambda's class, and shows only its body.
+     */
     private Stream<Site> callsAt(ReadPath.Step step, MainCode.Method method) {
         List<MethodInsnNode> calls = method.instructions()
                 .filter(each ->
@@ -74,14 +78,14 @@ final class RecordedPathResolver {
                 .map(call -> new Site(method, call));
     }
 
-    /** If a library's loop runs a function that the method has created, the path goes through that function. */
+    /** Replaces a library call that loops with the function that the calling method created for it, if there is one. */
     private Site functionAt(Site call, ReadPath.Step step) {
         if (step.looped().isEmpty()) {
             return call;
         }
         Optional<AbstractInsnNode> function = call.method()
                 .functionsNamed(step.looped())
-                // a function such as List::size loads a lazy collection, which is no chunk of the items
+                // a function such as List::size loads a lazy collection; it does not process a chunk of the items
                 .filter(each -> !new Site(call.method(), each).target().owner().startsWith("java/"))
                 .min(Comparator.comparing(each ->
                         !loops.of(call.method()).flow.sourcesOf(call.at()).contains(each)));

@@ -25,7 +25,7 @@ import org.objectweb.asm.tree.MethodNode;
  *
  * @param base what the base's own build ran
  * @param kept the tests that ran at both commits, as {@code package.Class.method}
- * @param gone those that ran only at the base
+ * @param gone the tests that ran only at the base
  */
 public record AllowedTests(TestCodeUse base, Set<String> kept, Set<String> gone) {
     private static final String REFUSAL = "Postage runs only the test code that the base's own build ran";

@@ -24,7 +24,7 @@ public enum RandomData {
                     + "|java/util/Collections\\.shuffle\\(Ljava/util/List;\\)V"
                     + "|java/util/random/\\S+\\.(getDefault|of)\\(.*"),
 
-    /** Those that it leaves alone. */
+    /** The sources whose seeds the agent leaves alone. */
     UNSEEDABLE(
             List.of("java/security/SecureRandom", "randomUUID", "RandomStringUtils"),
             "java/lang/System\\.(nanoTime|currentTimeMillis)\\(\\)J|java/time/\\w+\\.now\\(\\).*");

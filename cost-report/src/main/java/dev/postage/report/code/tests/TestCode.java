@@ -210,7 +210,7 @@ public final class TestCode {
                 .forEach(member -> file(member, fragment));
     }
 
-    /** Those on the method or its parameters whose descriptors match. */
+    /** The annotations on a method or its parameters whose descriptors match. */
     private static List<AnnotationNode> annotations(MethodNode method, Pattern descriptor) {
         return Stream.concat(
                         Stream.ofNullable(method.visibleAnnotations),

@@ -38,7 +38,7 @@ record BuildReader(
     private static final Pattern COMPILER_ERROR =
             Pattern.compile("^(\\[ERROR] |e: ).*\\.(java|kt|groovy|scala):|\\.(java:\\d+: error|groovy: \\d+):");
 
-    /** What a JVM prints if it cannot start or go on. Build tools only report its exit code. */
+    /** What a JVM prints if it cannot start or continue. Build tools only report its exit code. */
     private static final Pattern JVM_ERROR = Pattern.compile(
             "^(\\[\\w+] )?(Unrecognized (VM )?option|Error occurred during init|Error: |postage[ -]agent: |# +SIG|(Exception.*)?java\\.lang\\.(OutOfMemory|UnsupportedClassVersion)Error)");
 

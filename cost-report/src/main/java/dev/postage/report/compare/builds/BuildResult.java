@@ -38,7 +38,7 @@ public record BuildResult(
     /** How a test ended. Disabled and aborted tests are skipped. */
     public enum Status {
         PASSED,
-        /** It passed when the build ran it again, which overrides its failures. */
+        /** The test passed when the build ran it again, which overrides its failures. */
         RETRIED,
         FAILED,
         SKIPPED
@@ -154,7 +154,7 @@ public record BuildResult(
         return classes;
     }
 
-    /** The same for the main resources of all modules. */
+    /** Reads the data mappings in the main resources of all modules. */
     public DataMappings mappings() throws IOException {
         List<ResourceFile> files = new ArrayList<>();
         for (BuiltModule module : modules) {

@@ -111,7 +111,7 @@ interface BuildTool {
     /** What the output gives as the reason for a failure; empty if it has none in the tool's format. */
     String errors(String output);
 
-    /** Why a test JVM of this module broke down, if only the output tells. */
+    /** The reason why a test JVM of this module crashed, if only the build's output shows it. */
     default Optional<String> crash(Facts module, String output) {
         return Optional.empty();
     }

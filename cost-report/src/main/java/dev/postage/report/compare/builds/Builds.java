@@ -35,6 +35,6 @@ public interface Builds {
      */
     Commit withTestsOf(Commit other, Commit commit) throws LaunchException, IOException, InterruptedException;
 
-    /** An error that goes on to say how the run differed from the user's build, and where its log is. */
+    /** Creates an error that also says how the run differed from the user's build, and where its log is. */
     LaunchException failure(String reason, BuildResult result);
 }

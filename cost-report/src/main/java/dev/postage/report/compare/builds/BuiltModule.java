@@ -23,7 +23,7 @@ public record BuiltModule(
         ModuleClassPaths classPaths,
         boolean selected) {
 
-    /** Where it is, and where its tests run. */
+    /** The module's folder, which is also the working directory of its tests. */
     public Path folder() {
         return folders.module();
     }

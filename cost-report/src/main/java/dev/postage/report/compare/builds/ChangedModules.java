@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells from the paths of changed files which modules they belong to. */
+/** Finds the modules that changed files belong to, from their paths. */
 public final class ChangedModules {
     private static final Pattern SOURCE = Pattern.compile("(?:(.*?)/)??src/.*", Pattern.DOTALL);
     private static final Pattern MAIN_CODE =

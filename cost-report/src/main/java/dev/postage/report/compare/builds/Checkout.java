@@ -90,7 +90,7 @@ public final class Checkout implements Builds {
                 root.toString().length(), rootOf(commit).toString().length());
     }
 
-    /** From now on, only the checkout tells what a commit has. */
+    /** From now on, only the checkout shows what a commit has. */
     public void leavePlace() {
         inPlace.clear();
     }
@@ -196,7 +196,7 @@ public final class Checkout implements Builds {
         return resultOf(commit).mainCode();
     }
 
-    /** The same for what its resources declare. */
+    /** Builds a commit as {@link #build} does, and reads the data mappings that its resources declare. */
     public DataMappings mappings(Commit commit) throws LaunchException, IOException, InterruptedException {
         return resultOf(commit).mappings();
     }
@@ -244,7 +244,7 @@ public final class Checkout implements Builds {
         return root;
     }
 
-    /** Where the commits come from. */
+    /** The repository that the commits come from. */
     public WorkingCopy repository() {
         return repository;
     }

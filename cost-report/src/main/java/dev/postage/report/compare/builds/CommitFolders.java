@@ -59,7 +59,10 @@ final class CommitFolders {
         return true;
     }
 
-    /** Where a commit waits. The caller must fill the folder of one that was never checked out. */
+    /**
+     * The folder that holds a commit while it is not in use. The caller must fill it if the commit was never checked
+     * out.
+     */
     Path aside(Commit commit) {
         if (!commits.contains(commit)) {
             commits.add(commit);

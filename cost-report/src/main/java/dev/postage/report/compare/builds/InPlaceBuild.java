@@ -98,7 +98,10 @@ public final class InPlaceBuild {
         }
     }
 
-    /** The same as {@link #finish}. A failure goes on with this remark, which continues a sentence or is empty. */
+    /**
+     * Like {@link #finish()}, but appends a remark to the reason of a failure. The remark continues a sentence, or is
+     * empty.
+     */
     public void finish(String remark) throws LaunchException, InterruptedException {
         failure = failure.map(reason -> reason + remark);
         finish();

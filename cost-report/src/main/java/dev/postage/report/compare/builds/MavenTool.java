@@ -159,7 +159,10 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
         return new Maven(command, start);
     }
 
-    /** They may exclude tests. The wrapper of another folder cannot use them, since it needs its own {@code .mvn}. */
+    /**
+     * Whether the project has Maven options of its own, which may exclude tests. The wrapper of another folder cannot
+     * use them, since it needs its own {@code .mvn}.
+     */
     private boolean hasOwnOptions() {
         return Files.exists(folder.resolve(".mvn/maven.config"))
                 && (Files.exists(folder.resolve(Maven.WRAPPER))

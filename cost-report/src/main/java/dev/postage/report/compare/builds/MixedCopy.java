@@ -35,7 +35,7 @@ record MixedCopy(List<Path> testFolders) {
             Path copy = target.resolve(mainCode.relativize(file));
             FileTree.copyEntry(file, copy, LinkOption.NOFOLLOW_LINKS);
             if (Files.isRegularFile(copy, LinkOption.NOFOLLOW_LINKS)) {
-                // plugins tell by the time what is up to date
+                // plugins use the modification time to decide what is up to date
                 Files.setLastModifiedTime(copy, Files.getLastModifiedTime(file));
             }
         }

@@ -13,9 +13,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the test that a build is waiting for, in the files where the agents name their tests. Not thread-safe. */
+/**
+ * Finds the test that a build is waiting for, by polling the files in which the agents name the running test. Not
+ * thread-safe.
+ */
 final class SlowTests {
-    /** A test is slow if so many looks in a row have found it. */
+    /** A test is slow once this many polls in a row have found it running. */
     private static final int LOOKS = 4;
 
     private static final Pattern PROCESS_ID = Pattern.compile("\\d{1,18}");
@@ -29,7 +32,7 @@ final class SlowTests {
         this.folder = folder.toFile();
     }
 
-    /** Looks once more, and returns the slow test that has run longest. */
+    /** Reads the files again, and returns the slow test that has been running longest. */
     Optional<String> look() throws IOException {
         Map<File, Observation> found = new HashMap<>();
         File[] files = folder.listFiles();
@@ -49,7 +52,10 @@ final class SlowTests {
                 .map(observation -> ShortNames.withoutPackage(observation.test));
     }
 
-    /** A JVM that has crashed leaves its last test in the file, whose name begins with the process ID. */
+    /**
+     * Whether the JVM that wrote a file is alive, since a crashed JVM leaves its last test there. The file's name
+     * begins with the process ID.
+     */
     private static boolean isRunning(File file) {
         Matcher id = PROCESS_ID.matcher(file.getName());
         return id.lookingAt() && ProcessHandle.of(Long.parseLong(id.group())).isPresent();

@@ -57,7 +57,7 @@ public record TestReports(List<Outcome> outcomes, Map<String, Path> counts) {
         return false;
     }
 
-    /** Those of the {@link #counts} folders into which a JVM has written its file. */
+    /** The {@link #counts} folders into which a JVM has written its file. */
     public Map<String, Path> writtenCounts() throws IOException {
         Map<String, Path> written = new HashMap<>();
         for (Map.Entry<String, Path> folder : counts.entrySet()) {

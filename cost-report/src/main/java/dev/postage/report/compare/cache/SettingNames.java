@@ -17,10 +17,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * The settings that a project or its libraries name. Frameworks bind {@code SHOP_PAGE_SIZE} to {@code shop.page-size}, so a
- * variable may be read if its first words spell a property or a group of properties.
+ * The names of the environment variables and configuration properties that a project may read. They are found by
+ * searching its files for text that looks like such a name, and in the Spring configuration metadata of its libraries.
  *
- * @param properties in lower case and without separators
+ * <p>Frameworks bind {@code SHOP_PAGE_SIZE} to {@code shop.page-size}, so a variable also counts as read if its leading
+ * words spell a property or a group of properties.
+ *
+ * @param variables the names of variables, as written. A name that ends with an underscore is a prefix
+ * @param properties the names of properties, in lower case and without separators
  */
 record SettingNames(Set<String> variables, Set<String> properties) {
     private static final String[] CODE = {":!.github", ":!*mvnw*", ":!*gradlew*", ":!*.sh", ":!*.md"};
@@ -29,7 +33,10 @@ record SettingNames(Set<String> variables, Set<String> properties) {
     private static final String VARIABLE = "(env[.]|[$][{]|['\"])[A-Z][A-Z0-9_]+"
             + "|([$][{]env[.]|(env|[eE]nvironmentVariable)[][().a-zA-Z =]*['\"])[a-zA-Z0-9_]+";
 
-    /** A name with several parts in quotes or a placeholder, or any name that is declared as a property or prefix. */
+    /**
+     * Matches a name of several parts in quotes or in a placeholder, or any name that is declared as a property or
+     * prefix.
+     */
     private static final String PROPERTY = "(([$][{]|['\"])[a-z][a-zA-Z0-9]*[.-]"
             + "|((Property|Properties|ConfigMapping|@Value)[(]|prefix|PREFIX)[a-z =]*['\"][\\${]*)[a-zA-Z0-9._-]+";
 
@@ -61,7 +68,7 @@ record SettingNames(Set<String> variables, Set<String> properties) {
         }
     }
 
-    /** Whether the project has this variable's full name, or that of the property to which it binds. */
+    /** Whether the project mentions this variable's full name, or the full name of the property that it binds to. */
     boolean spellsOut(String variable) {
         return variables.contains(variable)
                 || properties.contains(variable.replace("_", "").toLowerCase(Locale.ROOT));

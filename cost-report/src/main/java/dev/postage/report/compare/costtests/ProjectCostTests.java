@@ -146,7 +146,7 @@ public final class ProjectCostTests {
                 module.folder().resolve(Path.of("build", "postage"))));
     }
 
-    /** Where postage-junit keeps them. */
+    /** The folder in which postage-junit keeps a module's baselines. */
     private static Path baselines(BuiltModule module) {
         Path tests = module.folder().resolve(Path.of("src", "test"));
         return (Files.isDirectory(tests) ? tests : module.folder()).resolve("postage");

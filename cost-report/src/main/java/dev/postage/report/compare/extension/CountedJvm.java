@@ -86,7 +86,7 @@ final class CountedJvm {
                 .collect(Collectors.joining(" ", own + " ", ""));
     }
 
-    /** The agent's options for the siblings that only tests use. A module without main code exists to test them. */
+    /** before JaCoCo, the agent takes less time. After any other agent, it also counts the code that this one adds */
     private String scaffolding(List<MavenProject> project) {
         if (!CountingArguments.hasClasses(new File(module.getBuild().getOutputDirectory()))) {
             return "";
@@ -165,7 +165,10 @@ final class CountedJvm {
         return version.find() ? Integer.parseInt(version.group(1)) : OLDEST_JAVA;
     }
 
-    /** Not every JDK has a {@code release} file. Empty if it cannot be started, which Surefire goes on to report. */
+    /**
+     * Asks a {@code java} executable for its version, since not every JDK has a {@code release} file. Empty if it
+     * cannot be started, which Surefire then reports.
+     */
     private static String printedVersion(String java) {
         try (BufferedReader output = new BufferedReader(new InputStreamReader(
                 new ProcessBuilder(java, "-version")

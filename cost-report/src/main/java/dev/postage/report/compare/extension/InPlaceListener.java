@@ -22,7 +22,7 @@ final class InPlaceListener {
                 new InPlaceTests(event, parameters).begin(event);
             } else if (step.equals("jacoco:instrument")
                     && !parameters.get("skip").equals("true")) {
-                // the probes are in the class files, where the agent cannot tell them from the user's code
+                // the probes are in the class files, where the agent cannot distinguish them from the user's code
                 Exchange.report(event.getProject().getBasedir(), "uncounted", "JaCoCo instruments the classes offline");
             } else if (step.equals("jar:jar") && Exchange.isSet("counted")) {
                 // a plugin that edits the jar, such as Shade, must not get the one that it edited in the first run

@@ -103,7 +103,7 @@ public final class BuildEvent {
         return branches(DEFAULT_BRANCH).findFirst();
     }
 
-    /** Whether it is one of the servers whose events this class can read. */
+    /** Whether this machine is a build server whose events this class can read. */
     boolean isKnownServer() {
         return pullRequest().isPresent()
                 || Stream.of(BEFORE_PUSH, DEFAULT_BRANCH, BRANCH, List.of("GITHUB_EVENT_PATH", "BITBUCKET_COMMIT"))

@@ -34,7 +34,7 @@ public record ProjectCopy(Path root, IncludedFiles included) {
      * Copies the project into a scratch folder that has no copy yet. All paths must be real ones.
      *
      * @param top the top folder of the build that the user's directory is in
-     * @param patterns those of {@code --include}
+     * @param patterns the patterns of {@code --include}
      * @param notes is told what the copy lacks
      * @throws LaunchException if no commit has the project and it exceeds the {@link CopyLimit}, or Git fails
      */

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 record TrustedOwners(Path folder) {
 
     /**
-     * Whether they own a working tree, its {@code .git}, its Git directory, and the common one of a linked worktree.
+     * Whether trusted users own a working tree, its {@code .git}, its Git directory, and the common one of a linked
+     * worktree.
      */
     boolean own(Path top) {
         Set<UserPrincipal> trusted = Stream.concat(

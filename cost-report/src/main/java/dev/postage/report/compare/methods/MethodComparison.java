@@ -95,7 +95,7 @@ public final class MethodComparison {
     }
 
     /**
-     * The same for the sources and classes in these folders.
+     * The methods for the report, with their sources and classes taken from these folders.
      *
      * @param strict whether doubling fails
      */
@@ -146,7 +146,7 @@ public final class MethodComparison {
         double now = (double) cost.after().instructions();
         double old =
                 (double) cost.before().map(ChangedMethod.Totals::instructions).orElse(0L);
-        // for a new method and for moved work, the callers tell what it means, so they come first
+        // for a new method and for moved work, the callers show what it means, so they come first
         return old > 0 && !cost.moved() ? (now - old) * (now - old) / Math.max(now, old) : now / (now + 1);
     }
 

@@ -59,8 +59,8 @@ public final class QueryComparison {
     }
 
     /**
-     * @param paths those of the later commit's tests
-     * @param rows those tests
+     * @param paths the call paths that the later commit's tests recorded
+     * @param rows the rows of those tests
      * @param atBase the {@link ItemCall#traces} of the base, which spare most comparisons its code; may be empty
      */
     public QueryComparison(List<ReadPath> paths, List<TestCost> rows, Code now, Edits edits, List<String> atBase) {

@@ -14,8 +14,8 @@ final class BenchmarkOrder {
     private BenchmarkOrder() {}
 
     /**
-     * Those that call changed code come first, the nearest in front. Among them, each method gets one case before any
-     * gets a second, starting with its last parameters, which are usually the largest.
+     * Orders benchmark cases. Those that call changed code come first, the nearest in front. Among them, each method
+     * gets one case before any gets a second, starting with its last parameters, which are usually the largest.
      *
      * @param cases in JMH's order
      * @param distance the number of calls from {@code package.Class#method} to changed code

@@ -57,7 +57,7 @@ public record ModuleBenchmarks(
         return found;
     }
 
-    /** Whether its {@code postage.yaml} lists benchmarks, which may be on any class path. */
+    /** Whether a module's {@code postage.yaml} lists benchmarks, which may be on any class path. */
     public static boolean areListedIn(BuiltModule module) {
         try {
             return ProjectScenarios.existIn(module)

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Prints verdicts while a comparison goes on. They go to standard error, because the final report repeats them. Not
- * thread-safe.
+ * Prints verdicts while a comparison is still running. They go to standard error, because the final report repeats
+ * them. Not thread-safe.
  */
 public final class EarlyVerdicts implements Findings.Verdicts {
     private static final int MAX_AT_ONCE = 3;

@@ -71,7 +71,9 @@ public record SideMeter(Session session, RunSeries series, MessageCount messages
         }
     }
 
-    /** Only a smaller run with an end of its own can tell deferred work for the messages from a costly shutdown. */
+    /**
+     * Only a smaller run with an end of its own can distinguish deferred work for the messages from a costly shutdown.
+     */
     private static boolean mayHideLaterWork(RunSet runs) {
         long negligible = runs.steady().total().instructions() / NoiseThresholds.SHUTDOWN_WORK_DIVISOR;
         return runs.oneJvm()

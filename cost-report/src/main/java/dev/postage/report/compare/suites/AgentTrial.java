@@ -25,9 +25,9 @@ final class AgentTrial {
     /** Whose fault the failures are. */
     enum Cause {
         AGENT,
-        /** They come back without the agent. */
+        /** The failures come back without the agent. */
         PROJECT,
-        /** They do not come back with the agent. */
+        /** The failures do not come back with the agent. */
         CHANCE
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Adds up what the changed methods cost on the threads that work for no test or request. */
 record BackgroundCosts(Edits edits) {
-    /** Those of the modules in which any of these methods ran there. */
+    /** The modules in which any of these methods ran on a background thread. */
     List<ModuleVerdict> running(Set<MethodKey> methods, List<ModuleVerdict> modules) {
         return modules.stream()
                 .filter(each -> !methods.isEmpty()
@@ -33,7 +33,7 @@ record BackgroundCosts(Edits edits) {
         Map<MethodKey, MethodCost> all = costsIn(now.values().stream());
         all.replaceAll((method, cost) -> cost.byTurns(before.getOrDefault(method, cost)));
         Map<MethodKey, MethodCost> after = new HashMap<>(all);
-        // whether a timer fires at all is chance
+        // whether a timer fires at all depends on timing
         before.keySet().retainAll(all.keySet());
         after.keySet().retainAll(before.keySet());
         before.replaceAll((_, cost) -> cost.byTurns(cost));

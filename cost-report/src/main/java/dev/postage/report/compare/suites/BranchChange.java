@@ -10,7 +10,7 @@ import java.util.Set;
  * @param unchangedFiles the names of the files that are the same at both commits
  */
 public record BranchChange(Edits edits, HotPaths hot, ChangedFiles files, Set<String> unchangedFiles) {
-    /** Whether it cannot affect what the product costs. */
+    /** Whether the change cannot affect what the product costs. */
     boolean sparesProduct() {
         return files.areTestsOrDocuments() && edits.changes().isEmpty();
     }

@@ -27,7 +27,7 @@ public record CountedSuites(
         Map<String, Trouble> troubles,
         BuildResult build) {
 
-    /** The same with the counts of a further run in some modules, and with more tests whose data is unequal. */
+    /** A copy with the counts of a further run in some modules, and with more tests whose data is unequal. */
     CountedSuites updated(Map<String, SuiteCost> again, List<ReportedTest> unequal) {
         Map<String, SuiteCost> all = new LinkedHashMap<>(suites);
         all.putAll(again);

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Rules out chance before a report calls a method cheaper. Only the test in which it saves most is counted again. */
+/** Rules out noise before a report calls a method cheaper. Only the test in which it saves most is counted again. */
 record GainCheck(SuiteComparison comparison, Experiment experiment, List<ModuleVerdict> first, OldVersions old) {
     /** By how much the saving may differ in the second run. */
     private static final int TOLERANCE_PERCENT = 10;

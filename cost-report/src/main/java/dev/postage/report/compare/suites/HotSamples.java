@@ -98,7 +98,7 @@ record HotSamples(SuiteComparison comparison, ModuleVerdict first, Set<String> p
         return run.verdict().coverage().doesSameWork(row) && (!row.isTest() || row.ranAsOften());
     }
 
-    /** Those on the background threads of a module, in whose two runs the same tests must have fed them. */
+    /** The samples from the background threads of a module. The same tests must have fed those threads in both runs. */
     private Map<Place, JudgedSample> inBackground(SavedMethodCosts earlier, SuiteCost later) {
         Map<Place, JudgedSample> samples = new LinkedHashMap<>();
         Map<MethodKey, MethodCost> costs = MethodCost.byMethod(later.beyondRows().background().stream(), this::matters);

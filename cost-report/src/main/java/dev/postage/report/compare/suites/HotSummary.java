@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 record HotSummary(SuiteComparison comparison, List<HotQuestion> answered, List<HotQuestion> traded) {
     static HotSummary of(SuiteComparison comparison, List<HotQuestion> answered) {
-        // a second run may have replaced samples whose growth was chance
+        // a second run may have replaced samples whose growth was noise
         return new HotSummary(comparison, answered, HotComparison.traded(answered, comparison));
     }
 
@@ -141,7 +141,7 @@ record HotSummary(SuiteComparison comparison, List<HotQuestion> answered, List<H
         return HotMethod.Cost.of(test.orElse(MethodWorkload.BACKGROUND), judged);
     }
 
-    /** It then has no earlier cost, so it is enough that it was measured. */
+    /** Whether a hot method is new. It then has no earlier cost, so it is enough that it was measured. */
     private boolean isNew(HotPath path, List<Set<MethodKey>> atBase) {
         EditedMethod edited = comparison.edits().methods().get(path.method());
         return edited != null

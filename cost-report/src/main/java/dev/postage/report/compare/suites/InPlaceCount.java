@@ -42,7 +42,7 @@ public final class InPlaceCount {
         AGENT_SUSPECTED,
         /** A trial has shown that they fail only with the agent. */
         AGENT_AT_FAULT,
-        /** The latest run stands, whether it has passed or not. */
+        /** The latest run is final, whether or not it has passed. */
         SETTLED
     }
 

@@ -32,7 +32,7 @@ import java.util.Set;
  */
 public record LongTests(boolean recountsBase, boolean recountsWorkingTree, List<String> unaffected) {
 
-    /** The agent's option for a first run. Metering so many calls takes about two seconds. */
+    /** The agent's option for a first run. Metering this many calls takes about two seconds. */
     public static final String OPTION = "unmetered=250000000";
 
     /** Far below any default limit. */

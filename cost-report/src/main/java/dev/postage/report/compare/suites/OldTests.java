@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 /**
  * The base's tests of one module, as {@code package.Class.method}.
  *
- * @param kept those whose successors ran in the working tree
- * @param gone those that the change has deleted, disabled or excluded, which must not run on its code
+ * @param kept the tests whose successors ran in the working tree
+ * @param gone the tests that the change has deleted, disabled or excluded, which must not run on its code
  * @param lostScenario whether one of those is a scenario of Cucumber, so that no feature file may run
  */
 record OldTests(Set<String> kept, Set<String> gone, boolean lostScenario) {

@@ -114,7 +114,10 @@ final class Reconciliation {
                                 : unclaimed.isEmpty() && !classes.contains(test.className())));
     }
 
-    /** Its rules read the project's classes, and run none. Builds may report them under the class's simple name. */
+    /**
+     * Leaves out ArchUnit's rules, which read the project's classes, and run none. Builds may report them under the
+     * class's simple name.
+     */
     private List<ReportedTest> withoutArchUnit(List<ReportedTest> tests) {
         Set<String> ruleClasses = suite.code().files().classesNaming("AnalyzeClasses");
         return tests.stream()

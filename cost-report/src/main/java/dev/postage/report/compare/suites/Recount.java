@@ -41,7 +41,7 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
         /** The base's tests, so that adding, editing or deleting a test moves no work to another. */
         OLD_TESTS,
 
-        /** The same by leaving tests out, if the base's cannot run on the new code. */
+        /** Only the tests that both commits share, if the base's tests cannot run on the new code. */
         SHARED_TESTS,
 
         ALL_TESTS
@@ -51,7 +51,7 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
     sealed interface Question<Q extends Question<Q>> permits RowQuestion, HotQuestion {
         ModuleVerdict first();
 
-        /** Whether it is about the base's tests on the new code. */
+        /** Whether the question is about the base's tests on the new code. */
         boolean ofOldTests();
 
         /** The rows that have yet to be settled. */
@@ -193,7 +193,10 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
         };
     }
 
-    /** Growth outside the changed code is more often chance, and two ways to confirm it would double its odds. */
+    /**
+     * Growth outside the changed code is more often noise, and confirming it in two ways would double the odds of a
+     * false failure.
+     */
     private static boolean canRunAlone(JudgedTest row, JudgedSuite verdict) {
         return isInTestClass(row.cost())
                 && verdict.causes().stream()
@@ -274,7 +277,7 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
                 plan.round() != Round.CLASSES);
     }
 
-    /** Those of a module's rows that did the same work again, in a result that {@link #isFit}. */
+    /** The rows of a module that did the same work again, in a result that {@link #isFit}. */
     Rerun.OfBothCommits rerun(ModuleVerdict first, List<JudgedTest> rows, Experiment.BothSides result) {
         SavedSuite saved = SuiteBaseline.of(result.earlier().get(first.origin()))
                 .named("base", first.judge().base().newName());

@@ -40,7 +40,7 @@ public final class RunawayWatch implements Builds {
                         .collect(Collectors.toSet()));
     }
 
-    /** Those of all runs so far. */
+    /** The runaway tests of all runs so far. */
     public List<RunawayTest> found() {
         return List.copyOf(found.values());
     }

@@ -141,7 +141,7 @@ public record SavedMethodCosts(
         return costs;
     }
 
-    /** The same for the other threads of a module. */
+    /** The costs by method on the background threads of a module. */
     Map<MethodKey, Counts> backgroundOf(String module, Edits edits) {
         Map<MethodKey, MethodKey> keys = edits.currentKeys(Set.copyOf(methods));
         return costsIn(background.getOrDefault(module, "1"), 1, keys, SavedMethodCosts::judgedPart);

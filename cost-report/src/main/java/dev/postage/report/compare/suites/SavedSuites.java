@@ -83,12 +83,12 @@ public record SavedSuites(
         return new SavedSuites(all, troubles, tests, classes, methodCosts, notes);
     }
 
-    /** The same with only the counts of a further run, whose table of methods extends this one's. */
+    /** A copy with only the counts of a further run, whose table of methods extends this one's. */
     SavedSuites recounted(Map<String, SuiteCost> suites) {
         return with(suites, Map.of());
     }
 
-    /** The same with the counts of a further run in some modules. */
+    /** A copy with the counts of a further run in some modules. */
     SavedSuites updated(Map<String, SuiteCost> suites) {
         return with(suites, baselines);
     }

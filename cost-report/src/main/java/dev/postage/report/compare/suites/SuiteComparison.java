@@ -88,7 +88,7 @@ public record SuiteComparison(
                 newFailures().isEmpty());
     }
 
-    /** The same with other first runs of some modules, and with more tests whose data is unequal. */
+    /** A copy with other first runs of some modules, and with more tests whose data is unequal. */
     SuiteComparison with(Map<String, SuiteCost> earlier, Map<String, SuiteCost> later, List<ReportedTest> unequal) {
         return new SuiteComparison(base, before.updated(earlier), now.updated(later, unequal), moved, change, terms);
     }

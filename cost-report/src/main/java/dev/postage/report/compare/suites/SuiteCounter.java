@@ -55,7 +55,7 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
         return requireTests(countWhatRuns(why, inShard), inShard, "");
     }
 
-    /** The same for the base. It may be broken if the change cannot affect the product, and so needs no check. */
+    /** Counts the base. It may be broken if the change cannot affect the product, and so needs no check. */
     public CountedSuites countBase(String why, boolean inShard, ChangedFiles files)
             throws LaunchException, IOException, InterruptedException {
         CountedSuites counted = countWhatRuns(why, inShard);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * How the tests of one build ended.
  *
  * @param passed the tests of which every run passed, or the last attempt
- * @param retried those of them that needed several attempts
+ * @param retried the passed tests that needed several attempts
  * @param failures the first line of each failure's message
  */
 public record TestOutcomes(

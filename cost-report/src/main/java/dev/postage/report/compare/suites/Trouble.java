@@ -12,7 +12,7 @@ record Trouble(Kind kind, String problem) {
     enum Kind {
         /** The build fails without the agent too. */
         FAILS,
-        /** Its tests pass, but the agent recognises none of them. */
+        /** The module's tests pass, but the agent recognises none of them. */
         UNCOUNTABLE,
         OTHER
     }

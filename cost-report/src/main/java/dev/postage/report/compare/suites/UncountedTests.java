@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Finds the tests that passed in a build, but have no counts.
  *
- * @param verdicts those of all modules
+ * @param verdicts the verdicts of all modules
  */
 record UncountedTests(SuiteComparison comparison, Collection<JudgedSuite> verdicts) {
 

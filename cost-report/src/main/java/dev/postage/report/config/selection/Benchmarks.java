@@ -19,7 +19,10 @@ import java.util.function.Function;
 
 /** Makes the JMH benchmarks of a command line look like the scenarios of a configuration. */
 public final class Benchmarks {
-    /** This is the default of a configuration. A program's time limit would let one benchmark that hangs hold up all others for too long. */
+    /**
+     * The time limit of a benchmark, which is also the default of a configuration. A program's time limit would let one
+     * benchmark that hangs hold up all others for too long.
+     */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(60);
 
     /** Only for the commands that cannot give each case its own N. */
@@ -28,7 +31,8 @@ public final class Benchmarks {
     private Benchmarks() {}
 
     /**
-     * The cases that a JMH command line selects. Tells the user where they are not run as they ask to be.
+     * The cases that a JMH command line selects. Tells the user if a case is not run with the settings that it asks
+     * for.
      *
      * @throws UsageException if there are none or too many
      */

@@ -53,17 +53,17 @@ public final class Actions {
         return describe(action, "calls ");
     }
 
-    /** The same for an action that has become more expensive. */
+    /** Describes an action that has become more expensive. */
     static String describeCostlier(String action) {
         return describe(action, "spends more in ");
     }
 
-    /** The same for all actions that reports do not tell apart. */
+    /** A name that is equal for all actions that reports do not distinguish. */
     static String kindOf(String action) {
         return action.equals("PrintStream.printf") ? PRINT : action;
     }
 
-    /** @param verb stands before a callee */
+    /** @param verb the word before a callee's name */
     private static String describe(String action, String verb) {
         if (action.startsWith(NEW)) {
             return "allocates " + action.substring(NEW.length()).replaceFirst("\\$N$", "'s anonymous class");

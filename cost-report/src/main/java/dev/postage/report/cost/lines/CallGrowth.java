@@ -20,11 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Blames growth on the lines where two call trees {@linkplain DivergenceFinder diverge}. A line's growth is added up over all of its
- * paths, less the work that it replaces. A baseline has no call tree, and needs {@link LineGrowth} instead.
+ * Attributes growth to the source lines at which two call trees {@linkplain DivergenceFinder diverge}. A line's growth
+ * is the sum over all its call paths, minus the work that it replaces. Baselines have no call tree, so they use
+ * {@link LineGrowth} instead.
  */
 public final class CallGrowth {
-    /** The path below a line is followed for as long as it has one part in this many of the growth. */
+    /** The path below a line is followed while it accounts for more than a fifth of the line's growth. */
     private static final int PATH_DIVISOR = 5;
 
     /** What each method of the earlier version did, on any path. */
@@ -37,7 +38,7 @@ public final class CallGrowth {
     /** @param action see {@link Actions#kindOf} */
     private record Step(String method, String action) {}
 
-    /** Compares two versions that handled as many messages. */
+    /** Compares two versions that handled the same number of messages. */
     public CallGrowth(CallSites before, CallSites now) {
         before.sites().stream().filter(site -> site.runs > 0).forEach(site -> remember(site, before));
         Surplus removed = new Surplus(before);
@@ -77,7 +78,7 @@ public final class CallGrowth {
                 .toList();
     }
 
-    /** One of the {@link #lines()}, with the call and the path on which a metric grew most. */
+    /** Adds a description to one of the {@link #lines()}, and the call path on which the metric grew most. */
     public LineCost explained(LineCost line, ToLongFunction<Counts> metric) {
         LineCost place = line.with("", Counts.ZERO);
         int site = growth.keySet().stream()
@@ -127,7 +128,9 @@ public final class CallGrowth {
         return names;
     }
 
-    /** They end with the call that leaves the code under suspicion, if there is one. */
+    /**
+     * The methods on the path below a site, followed by the call with which the path leaves the traced code, if any.
+     */
     private List<String> callees(int site, List<Integer> below) {
         Stream<String> last = below.stream()
                 .skip(Math.max(0, below.size() - 1))

@@ -75,7 +75,7 @@ public record CallSites(List<Site> sites) {
     /**
      * Reduces a tree that was counted with the agent's option {@code lines}.
      *
-     * @param packages those that the option named. Their classes have sites even if they lack line numbers
+     * @param packages the packages that the option named. Their classes have sites even if they lack line numbers
      */
     public static CallSites of(CallTree tree, List<String> packages) {
         return new Builder(tree.calls(), packages).build();

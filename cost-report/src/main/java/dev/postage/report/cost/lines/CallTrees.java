@@ -10,7 +10,7 @@ import java.util.function.Function;
  * The call trees of a cost. Each is {@link CallSites#NONE} unless it was measured.
  *
  * @param methods the steady cost of the methods that have lines; empty unless their tree is complete
- * @param earlier those of the version that the cost is compared with; empty for a saved baseline
+ * @param earlier the trees of the version that the cost is compared with; empty for a saved baseline
  */
 public record CallTrees(
         CallSites steady, CallSites cold, Optional<Map<MethodKey, MethodCost>> methods, Optional<CallTrees> earlier) {

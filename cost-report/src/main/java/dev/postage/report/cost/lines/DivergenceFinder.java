@@ -16,11 +16,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds where each call path of one version parts from the other version for good: at the first call that is new or is made more
- * often, below the last one that both make alike. A new wrapper is no such place, because the paths meet again below it.
+ * Finds the call site at which each call path of one version diverges from the other version: the first call that is
+ * new or more frequent, below the last call that both versions make alike. A new wrapper is not a divergence, because
+ * the paths meet again below it.
  */
 final class DivergenceFinder {
-    /** A call that is made over so many times as often is to blame, even if each has become more expensive too. */
+    /** A call whose frequency grows by more than this factor is blamed, even if each call also costs more. */
     private static final int MUCH_MORE_OFTEN = 2;
 
     private final Surplus surplus;
@@ -28,7 +29,10 @@ final class DivergenceFinder {
     private final long[] instructions;
     private final long[] addedInstructions;
 
-    /** The first call that both versions make in each frame, and the first other site. Later ones may be in loops. */
+    /**
+     * For each frame, the first call and the first other site that both versions run. They show how often the method
+     * was entered, whereas later sites may be in loops.
+     */
     private final Map<Frame, Integer> firstCalls = new HashMap<>();
 
     private final Map<Frame, Integer> firstOthers = new HashMap<>();
@@ -53,7 +57,7 @@ final class DivergenceFinder {
         }
     }
 
-    /** By site, the sum of a value over it and everything that it calls. */
+    /** Returns an array, indexed by site, with the sum of a value over the site and everything that it calls. */
     long[] withCallees(IntToLongFunction value) {
         long[] sums = IntStream.range(0, sites.size()).mapToLong(value).toArray();
         for (int site = sums.length - 1; site >= 0; site--) {
@@ -64,7 +68,7 @@ final class DivergenceFinder {
         return sums;
     }
 
-    /** The whole surplus, by the site that is to blame for it. */
+    /** Divides the whole added cost among the sites that are to blame for it. */
     SortedMap<Integer, Counts> costs() {
         SortedMap<Integer, Counts> costs = new TreeMap<>();
         int[] blamed = new int[sites.size()];
@@ -79,7 +83,7 @@ final class DivergenceFinder {
         return costs;
     }
 
-    /** Whether the other version runs the site too, and its frequency has grown less than the cost of each run. */
+    /** Whether both versions run a site, and any growth comes mainly from costlier runs rather than from more runs. */
     boolean isAlike(int site) {
         if (earlierRuns(site) <= 0) {
             return false;
@@ -90,7 +94,10 @@ final class DivergenceFinder {
         return !runsMoreOften(site) || (!muchMore && frequency < cost / frequency);
     }
 
-    /** Whether the site's method runs as often as before. Other code may call back any number of times, as a hash table calls equals. */
+    /**
+     * Whether a site's method is entered as often as before. A direct callee of an unchanged call always counts as
+     * such, but a callback may run any number of times, as when a hash table calls {@code equals}.
+     */
     private boolean isEnteredAlike(int site) {
         Site own = sites.get(site);
         return entries(site).anyMatch(entry -> (own.direct && isAlike(own.caller)) || !runsMoreOften(entry));

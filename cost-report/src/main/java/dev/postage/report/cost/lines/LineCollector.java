@@ -145,7 +145,7 @@ public final class LineCollector {
         };
     }
 
-    /** The same for work that repeats, which in a static initialiser can only be that of a lambda. */
+    /** The source name of a method for work that repeats. In a static initialiser, only a lambda can do such work. */
     public static String steadyName(String method) {
         return sourceName(method).replace("<clinit>", "lambda$static");
     }

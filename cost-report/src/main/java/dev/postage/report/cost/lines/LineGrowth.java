@@ -161,7 +161,7 @@ public final class LineGrowth {
                 .sorted(Comparator.comparingInt(other -> -other.now().place().line()));
     }
 
-    /** The caller that is most likely to have added so many instructions to a method. */
+    /** The caller that is most likely to have added this many instructions to a method. */
     private Optional<Cause> callerOf(MethodKey method, long instructions) {
         ToLongFunction<Match> cost =
                 caller -> caller.now().callees().get(method).instructions();

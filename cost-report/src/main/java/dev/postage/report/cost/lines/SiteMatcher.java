@@ -113,7 +113,7 @@ final class SiteMatcher {
         }
     }
 
-    /** What is left of a part if the whole loses so much. */
+    /** What is left of a part after the whole has shrunk by {@code loss}. */
     static Counts reduced(Counts part, Counts loss, Counts whole) {
         if (loss.equals(whole)) {
             return Counts.ZERO;

@@ -36,7 +36,7 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
     /** The labels of the operations that verdicts look at. */
     public static final List<String> OPERATIONS = List.of("sql.statements", "http.calls");
 
-    /** The same with the other events that verdicts look at. */
+    /** The labels of the {@link #OPERATIONS} and of the other events that verdicts look at. */
     public static final List<String> JUDGED_EVENTS = Stream.concat(
                     OPERATIONS.stream(), Stream.of(InclusiveCost.INCIDENTAL, InclusiveCost.TURNS))
             .toList();
@@ -180,7 +180,7 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
                 : "#" + SourceNames.withoutAspectJSuffix(callee.name());
     }
 
-    /** The same for each method that it calls. */
+    /** The names of the methods that this one calls, in the form of {@link #calledAs}. */
     public Stream<String> callees() {
         return sites.keySet().stream()
                 .map(SourceSite::callee)

@@ -11,7 +11,7 @@ public record MethodDiff(MethodCost before, MethodCost after) {
                 metric.applyAsLong(before.total()), before.calls(), metric.applyAsLong(after.total()), after.calls());
     }
 
-    /** The same for the event with this label. */
+    /** The comparison in the event with this label. */
     public MetricDiff in(String event) {
         return in(total -> total.extra(event));
     }
@@ -34,7 +34,7 @@ public record MethodDiff(MethodCost before, MethodCost after) {
         return before.calls() == 0 ? Double.POSITIVE_INFINITY : (double) after.calls() / before.calls();
     }
 
-    /** The same with the {@linkplain MethodCost#byTurns turns} of a polling loop as its calls. */
+    /** A copy with the {@linkplain MethodCost#byTurns turns} of a polling loop as its calls. */
     public MethodDiff byTurns() {
         return new MethodDiff(before.byTurns(before), after.byTurns(before));
     }

@@ -7,13 +7,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the changed methods cost in the tests, or in one scenario. The keys are today's stable names.
+ * What the changed methods cost in the tests, or in one scenario. The keys are the stable names that the methods have
+ * after the change. The <i>compared</i> work is the work that ran at both commits.
  *
- * @param before on the earlier side, in the work that both sides did
- * @param after on the later side, in that same work
- * @param all on the later side, including new and edited tests
- * @param allBefore on the earlier side, including the tests that are edited or gone
- * @param confirmed the methods whose growth on other threads, which fails them, or whose gain in the tests has repeated
+ * @param before the costs at the base, in the compared work
+ * @param after the costs after the change, in the compared work
+ * @param all the costs after the change in all work, including new and edited tests
+ * @param allBefore the costs at the base in all work, including edited and deleted tests
+ * @param confirmed the methods whose change a second run has confirmed: failing growth on background threads, or a gain
+ *     in the tests
  */
 public record MethodWorkload(
         String name,
@@ -28,7 +30,7 @@ public record MethodWorkload(
     /** The name of the threads that work for no test or request. Their number of calls may depend on timing. */
     public static final String BACKGROUND = "background threads";
 
-    /** Fewer saved instructions say too little about speed to be worth a second run. */
+    /** The smallest saving of instructions that is a gain. Less says too little about speed to be worth a rerun. */
     public static final int GAIN_PERCENT = 10;
 
     /** A workload that is either compared whole or not at all. */
@@ -52,17 +54,17 @@ public record MethodWorkload(
         return after.getOrDefault(method, MethodCost.NONE);
     }
 
-    /** The cost of a method in the work that both sides did. */
+    /** A method's cost before and after the change, in the compared work. */
     public MethodDiff diff(MethodKey method) {
         return new MethodDiff(before(method), after(method));
     }
 
-    /** Whether the work that both sides did runs a method on either of them. */
+    /** Whether a method runs in the compared work, at either commit. */
     public boolean compares(MethodKey method) {
         return diff(method).ranOnEitherSide();
     }
 
-    /** Whether a method runs clearly fewer instructions, in as many calls, of which as many throw. */
+    /** Whether a method runs clearly fewer instructions, with the same number of calls and of exceptions. */
     public boolean looksCheaper(MethodKey method) {
         MetricDiff work = diff(method).in(Counts::instructions);
         return work.callsBefore() > 0
@@ -71,7 +73,10 @@ public record MethodWorkload(
                 && Math.round(100.0 * work.added() / work.before()) <= -GAIN_PERCENT;
     }
 
-    /** Whether that is no chance. A scenario is counted repeatedly in any case. */
+    /**
+     * Whether a method {@linkplain #looksCheaper looks cheaper} and noise is ruled out. A gain in the tests must have
+     * been confirmed by a second run, whereas a scenario is always counted several times.
+     */
     public boolean isCheaper(MethodKey method) {
         return looksCheaper(method) && !isBackground() && (!name.equals(TESTS) || confirmed.contains(method));
     }

@@ -25,7 +25,7 @@ public record MetricDiff(long before, long callsBefore, long after, long callsAf
         return meanAfter() - meanBefore();
     }
 
-    /** What all later calls have added, beyond what so many calls cost before. */
+    /** What all later calls have added, beyond what the same number of calls cost before. */
     public double addedAtSameCalls() {
         double callFactor = callsBefore == 0 ? 1 : (double) callsAfter / callsBefore;
         return after - callFactor * before;
@@ -36,7 +36,7 @@ public record MetricDiff(long before, long callsBefore, long after, long callsAf
         return Math.min(callsBefore, callsAfter);
     }
 
-    /** Whether a call costs more than so many times as much as before; false if either side made none. */
+    /** Whether a call costs more than {@code factor} times as much as before; false if either side made none. */
     public boolean exceeds(double factor) {
         return callsAfter > 0 && (double) after * callsBefore > factor * before * callsAfter;
     }

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 
 /** Finds the class of one metric from the counts of its methods. The worst class that any method proves is the result. */
 final class Classifier {
-    /** These switch algorithms at 32 to 65 elements, so that none of their methods follows a class at small sizes. */
+    /**
+     * The JDK's sorts. They switch algorithms at 32 to 65 elements, so that none of their methods follows a class at
+     * small sizes.
+     */
     private static final Set<String> JDK_SORTS =
             Set.of("java.util.DualPivotQuicksort", "java.util.TimSort", "java.util.ComparableTimSort");
 

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  * a class: a quadratic term of 5 % has to be almost exact, while one that dominates its method may be rough.
  *
  * @param grain see {@link SizeMetric#grain()}
- * @param noise the largest downward bend of any method, which shows how far chance can bend a method upwards
+ * @param noise the largest downward bend of any method, which shows how far noise can bend a method upwards
  */
 record Evidence(double grain, double noise) {
     /** Over a narrower range of sizes, the steps of an array that grows by half resemble a parabola. */
@@ -45,7 +45,10 @@ record Evidence(double grain, double noise) {
                 && ((series.events() >= MANY_EVENTS && standsOut(series)) || (dominates(series) && misfit < 0.02));
     }
 
-    /** Loops over all pairs or triples, or over a half or a third of them, give a simple fraction. Chance hardly ever does. */
+    /**
+     * Whether a coefficient is a simple fraction, as loops over all pairs or triples give, or over a half or a third of
+     * them. Noise hardly ever does.
+     */
     private static boolean isOfNestedLoops(double coefficient) {
         return coefficient > 0.24 && Series.gap(24 * coefficient, Math.rint(24 * coefficient)) < Series.EXACT;
     }

@@ -156,7 +156,7 @@ final class Series {
     /** The best estimate of the coefficient, if this shape is that of the leading term. */
     double coefficient(Shape shape) {
         Series ideal = of(shape);
-        // The largest sizes say most about still larger ones, but only the whole range evens out steps and chance.
+        // The largest sizes say most about still larger ones, but only the whole range evens out steps and noise.
         return switch (shape.complexity()) {
             case CONSTANT -> values[3];
             case LOGARITHMIC -> slope(0, 3) / ideal.slope(0, 3);

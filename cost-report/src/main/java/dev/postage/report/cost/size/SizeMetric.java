@@ -27,7 +27,7 @@ record SizeMetric(String label) {
         return grain() > 1 ? 3 * grain() : 0.5;
     }
 
-    /** Roughly what one chance event, such as a hash collision or an array's padding, costs in one method. */
+    /** The approximate cost, in one method, of a random event such as a hash collision or an array's padding. */
     double grain() {
         if (label.endsWith("instructions")) {
             return 25;

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Tells from a suite's counts which {@link LazyInitialisers} really ran only once, and in which rows. */
+/** Infers from a suite's counts which {@link LazyInitialisers} really ran only once, and in which rows. */
 final class OneTimeWork {
 
     /** A map that is asked less often for each entry may be a store rather than a cache. */
@@ -59,7 +59,10 @@ final class OneTimeWork {
         return callsAt(block.calls().outsideLoops(), method).anyMatch(call -> MIN_LOOK_UPS * call.runs <= lookUps);
     }
 
-    /** Its rarest call may be in a branch of its own, so a frequent one that nothing else makes decides. */
+    /**
+     * Whether a block ran more than once in a JVM. Its rarest call may be in a branch of its own, so a frequent call
+     * that nothing else makes decides.
+     */
     private boolean ranRepeatedly(LazyInitialisers.Block block, int jvms) {
         return metered.entriesOf(block.method()).stream()
                 .anyMatch(call -> call.site
@@ -69,7 +72,10 @@ final class OneTimeWork {
                         .isPresent());
     }
 
-    /** It must have run at most once in each JVM. If it makes no calls, it ran where its method cost most. */
+    /**
+     * Leaves out a block's cost if it is one-time work. The block must have run at most once in each JVM. If it makes
+     * no calls, it ran where its method cost most.
+     */
     private void leaveOutIfOneTime(LazyInitialisers.Block block, int jvms) {
         List<Entry> all = metered.entriesOf(block.method());
         List<Entry> calls = callsAt(block.calls().sites(), all).toList();

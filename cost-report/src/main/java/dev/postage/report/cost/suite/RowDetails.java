@@ -24,7 +24,7 @@ public record RowDetails(
     /** The details of an ordinary test. */
     public static final RowDetails TEST = new RowDetails(RowKind.TEST, false, false, false, HandedOverCost.NONE, false);
 
-    /** Those of a set-up method. */
+    /** The details of a set-up method's row. */
     public static final RowDetails SET_UP =
             new RowDetails(RowKind.SET_UP, false, false, false, HandedOverCost.NONE, false);
 

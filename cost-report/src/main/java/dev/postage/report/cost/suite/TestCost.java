@@ -67,7 +67,7 @@ public record TestCost(
         return isSetUp() && method().name().endsWith(ProductionCounts.CONTAINER);
     }
 
-    /** Whether it is a container whose name begins that of this test. */
+    /** Whether this row is a container whose name is a prefix of the test's name. */
     public boolean contains(TestCost test) {
         return isContainer()
                 && test.row.kind() == RowKind.TEST
@@ -75,7 +75,7 @@ public record TestCost(
                 && test.method().name().startsWith(method().name().replace(ProductionCounts.CONTAINER, " -- "));
     }
 
-    /** Whether it is a set-up that runs around this test, which may be in a nested class. */
+    /** Whether this row is a set-up that runs around the given test, which may be in a nested class. */
     public boolean prepares(TestCost test) {
         // a spec's <body> and <init> prepare its whole class
         if (isContainer() && !method().name().startsWith("<")) {

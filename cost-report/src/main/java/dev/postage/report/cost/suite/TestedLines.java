@@ -29,11 +29,11 @@ import java.util.stream.Stream;
 /**
  * Adds up what the lines of the main code cost in all rows of a suite that was counted with the agent option
  * {@code methods=lines}. A line pays for the JDK and library code that it calls. Only calls have lines, so a method's
- * own instructions are one entry. One-time work is kept apart.
+ * own instructions are one entry. One-time work is counted separately.
  */
 public final class TestedLines {
 
-    /** A line leads in a test if it has one part in this many of the instructions, and {@link #MIN_LEADING_COST}. */
+    /** A line leads in a test if it has a fifth of the instructions, and at least {@link #MIN_LEADING_COST}. */
     private static final int LEADING_SHARE = 5;
 
     private static final int MIN_LEADING_COST = 200;

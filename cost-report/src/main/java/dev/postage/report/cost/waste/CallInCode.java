@@ -60,14 +60,14 @@ record CallInCode(ValueFlow flow, MethodInsnNode call) {
                 .toList();
     }
 
-    /** Whether its result goes into a field or a map, as with a cache that each test fills again. */
+    /** Whether the call's result goes into a field or a map, as with a cache that each test fills again. */
     boolean isStored() {
         return flow.where(user -> flow.inputs(user).anyMatch(call::equals)).stream()
                 .anyMatch(user -> user.getOpcode() == Opcodes.PUTFIELD
                         || ValueFlow.siteOf(user).callee().contains("#put"));
     }
 
-    /** Whether it builds a pattern or a format from constants alone. A text that it searches does not matter. */
+    /** Whether the call builds a pattern or a format from constants alone. A text that it searches does not matter. */
     boolean buildsFromConstants() {
         boolean ofString = call.owner.equals("java/lang/String");
         boolean searches = ofString || call.name.equals("matches");

@@ -17,13 +17,13 @@ public final class ItemWaste {
     /** The name in JSON of a read for each item. */
     public static final String READ = "read-for-each-item";
 
-    /** That of such a read, if something about it is unknown. */
+    /** The name of the rule for a read for each item, if something about the read is unknown. */
     public static final String POSSIBLE_READ = "possible-read-for-each-item";
 
-    /** Stands between a callee and its statement in a payer's description. */
+    /** Separates a callee from its SQL statement in a description. */
     public static final String RUNS = ", which runs ";
 
-    /** That of a write for each item. */
+    /** The name of the rule for a write for each item. */
     public static final String WRITE = "write-for-each-item";
 
     private ItemWaste() {}
@@ -86,7 +86,10 @@ public final class ItemWaste {
         };
     }
 
-    /** Whether it says more about a method than that method's advice by this rule does. */
+    /**
+     * Whether a finding about a call for each item says more about a method than that method's advice by this rule
+     * does.
+     */
     public static boolean replaces(Waste item, String rule, String className, String method) {
         return (rule.equals(WasteRule.CALL_IN_LOOP.id()) || rule.equals(ChangedLineWaste.MOCK_IN_LOOP))
                 && isOne(item)
@@ -95,7 +98,7 @@ public final class ItemWaste {
                                 && line.method().equals(method));
     }
 
-    /** Whether it is about a call for each item. */
+    /** Whether a finding is about a call for each item. */
     public static boolean isOne(Waste waste) {
         return Set.of(READ, POSSIBLE_READ, WRITE).contains(waste.rule());
     }

@@ -36,10 +36,10 @@ import org.objectweb.asm.tree.MethodNode;
 public record LibraryCalls(
         CallTree tree, Function<String, Optional<String>> jars, Function<MethodKey, List<MethodNode>> code) {
 
-    /** A line is followed if its calls have one part in this many of the cost. */
+    /** A line is followed if its calls have a quarter of the cost. */
     private static final int MIN_CALL_SHARE = 4;
 
-    /** The user cannot edit a library, so its waste must have one part in this many of the instructions or time. */
+    /** The user cannot edit a library, so its waste must have a tenth of the instructions or time. */
     private static final int MIN_WASTE_SHARE = 10;
 
     private static final int MIN_BUFFER_BYTES = 4096;

@@ -47,7 +47,10 @@ public final class RepeatedWork {
     /** The instructions that a repeat must cost. */
     private static final int MIN_COST = 150;
 
-    /** The same if it is not always a repeat, since cheap calls often recur by chance; and for a constant input. */
+    /**
+     * The minimum cost if a call is not always a repeat, since cheap calls often recur by accident, or if its input is
+     * constant.
+     */
     private static final int MIN_COST_IF_DOUBTFUL = 1_000;
 
     private static final List<String> EFFECTS = List.of(
@@ -132,7 +135,7 @@ public final class RepeatedWork {
         return merge(others, repeats);
     }
 
-    /** The same for a method in which either the repeat or the first call is on a changed line. */
+    /** Adds the repeated work of a method in which either the repeat or the first call is on a changed line. */
     public List<Waste> addTo(List<Waste> others, ChangedLineWaste changed) {
         Map<SourceSite, Counts> sites = new HashMap<>(changed.cost().sites());
         sites.keySet().retainAll(changed.sitesWithoutLogArguments());

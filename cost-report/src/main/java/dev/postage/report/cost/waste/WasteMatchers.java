@@ -38,7 +38,7 @@ record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<
     /** An exception further down is the library's own business, which the caller can rarely avoid. */
     static final int MAX_THROW_DEPTH = 8;
 
-    /** Dropping a {@code throw} changes a contract, which is only worth one part in this many of the time. */
+    /** Dropping a {@code throw} changes a contract, which is only worthwhile if it takes 5 % of the time. */
     private static final int MIN_OWN_EXCEPTION_SHARE = 20;
 
     /** Checking the level takes a few dozen instructions, and logging even to a queue takes hundreds. */

@@ -39,10 +39,10 @@ public enum WasteRule {
                     + " times per message, with up to " + WasteMatchers.TINY_BYTES + " bytes at a time.",
             WasteMatchers::unbufferedIo);
 
-    /** Waste must take one part in this many of the instructions or of the estimated time. */
+    /** Waste must take 1 % of the instructions or of the estimated time. */
     private static final long MIN_SHARE = 100;
 
-    /** It must also take this many instructions or nanoseconds per message. */
+    /** Waste must also take this many instructions or nanoseconds per message. */
     static final long MIN_COST = 100;
 
     private final String id;

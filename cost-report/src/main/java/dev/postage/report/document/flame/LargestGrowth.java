@@ -37,7 +37,7 @@ public record LargestGrowth(MetricId metric, Owners owners) {
                         + " per message");
     }
 
-    /** The same for numbers without a unit. */
+    /** Describes the largest growth in totals that have no unit. */
     public Optional<String> inTotals(CallTree before, CallTree after) {
         return describe(before, after, growth -> "+" + Numbers.whole(growth));
     }

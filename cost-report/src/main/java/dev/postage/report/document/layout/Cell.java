@@ -16,7 +16,10 @@ public record Cell(Kind kind, Text text, int span, Text note) {
         TEXT,
         /** Left-aligned, and shortened in a terminal if it is long. */
         NAME,
-        /** Left-aligned, and last in its row. If the table is too wide for a terminal, it goes on lines of its own there. */
+        /**
+         * Left-aligned, and last in its row. If the table is too wide for a terminal, the cell is printed on separate
+         * lines.
+         */
         CLAUSES,
         /** Right-aligned. */
         NUMBER,

@@ -12,9 +12,9 @@ public sealed interface Noun {
     enum Special implements Noun {
         /** A failure shortens these last. */
         BROKEN_LIMIT("broken limit"),
-        /** Their table has already been cut to size. */
+        /** A table of source lines has already been cut to size. */
         SOURCE_LINE("source line"),
-        /** Their table always keeps its first rows. */
+        /** A table of changed methods always keeps its first rows. */
         CHANGED_METHOD("changed method"),
         /** SQL, of which every screen shows a row. */
         STATEMENT("statement"),

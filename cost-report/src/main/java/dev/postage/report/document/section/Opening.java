@@ -9,7 +9,7 @@ import dev.postage.report.document.layout.Text;
  * @param statesCoverage whether it already says how much of the change was checked
  */
 record Opening(Text sentence, boolean statesCoverage) {
-    /** One that says nothing about that. */
+    /** An opening that does not state the coverage. */
     static Opening of(Text sentence) {
         return new Opening(sentence, false);
     }

@@ -23,7 +23,7 @@ public final class CauseFormatter {
     private final Map<String, RowKind> kinds = new HashMap<>();
     private final Set<String> setUps = new HashSet<>();
 
-    /** @param suites those that the tests of the causes belong to */
+    /** @param suites the suites that the tests of the causes belong to */
     public CauseFormatter(List<TestSuite> suites) {
         suites.stream().flatMap(suite -> suite.tests().stream()).forEach(row -> {
             row.request().ifPresent(request -> kinds.put(row.name(), request.kind()));
@@ -51,7 +51,7 @@ public final class CauseFormatter {
                 + brackets;
     }
 
-    /** The same as code, without the package. */
+    /** The {@link #name} without the package, formatted as code. */
     public static Text shortName(ChangedCode code) {
         return Text.code(code.file().isPresent() ? ShortNames.withoutPackage(name(code)) : name(code));
     }

@@ -21,17 +21,17 @@ public final class Durations {
         return of(Numbers.value(nanoseconds));
     }
 
-    /** The same for a number of nanoseconds. */
+    /** Formats a number of nanoseconds. */
     public static String of(BigDecimal nanoseconds) {
         return of(nanoseconds, DIGITS);
     }
 
-    /** The same for an amount of microseconds. */
+    /** Formats an amount of microseconds. */
     public static String ofMicros(Amount micros) {
         return of(Numbers.value(micros).movePointRight(3));
     }
 
-    /** The same, with as many more digits as it takes to tell the value from another. */
+    /** Formats a duration with as many digits as it takes to distinguish it from another. */
     static String distinct(BigDecimal nanoseconds, BigDecimal other) {
         int digits = DIGITS;
         while (digits < MOST_DIGITS

@@ -23,7 +23,7 @@ public final class ExactnessFormatter {
     private static final String VARIES_MEANS = Label.VARIES + ": the same work gave different counts";
     private static final String IDENTICAL = "each method's counts were identical in ";
 
-    /** Windows of a run that differ by less than one part in this many are not worth a warning. */
+    /** Windows of a run that differ by less than one part in 10,000 are not worth a warning. */
     private static final long NEGLIGIBLE = 10_000;
 
     private ExactnessFormatter() {}
@@ -52,7 +52,7 @@ public final class ExactnessFormatter {
         }
     }
 
-    /** The same as {@link #word}, but with the size of any spread between JVMs: {@code varies by 2 %}. */
+    /** Like {@link #word}, but with the size of any spread between JVMs: {@code varies by 2 %}. */
     public static String withSpread(Measured measured) {
         Label label = label(measured);
         boolean varies = label == Label.VARIES || label == Label.NOT_LINEAR || label == Label.REPEATABLE;
@@ -83,7 +83,7 @@ public final class ExactnessFormatter {
         return repeatable && grows(measured).isPresent() ? Label.NOT_LINEAR : Label.VARIES;
     }
 
-    /** Whether it is a result of a service under load, whose measurements are rounds in one JVM. */
+    /** Whether a row is a result of a service under load, whose measurements are rounds in one JVM. */
     public static boolean isOfService(Result report, Measured measured) {
         return report.rows().metadata(measured).serviceRow().isPresent();
     }

@@ -10,8 +10,9 @@ import java.math.RoundingMode;
 import java.util.Optional;
 
 /**
- * The numbers of one checked limit, formatted with enough decimals to tell the value from the allowed maximum. Totals of
- * whole runs have no decimals, and a missing number is a hyphen. A limit on a class has classes in place of numbers.
+ * The numbers of one checked limit, formatted with enough decimals to distinguish the value from the allowed maximum.
+ * Totals of whole runs have no decimals, and a missing number is a hyphen. A limit on a class has classes in place of
+ * numbers.
  */
 public record FormattedLimitCheck(String before, String now, String change, String allowed) {
     private static final String NONE = "-";

@@ -71,7 +71,7 @@ public final class Headline {
         return growth(Metric.INSTRUCTIONS, now, before);
     }
 
-    /** The same for any metric: {@code 12 % more objects}. */
+    /** Words the growth of any metric: {@code 12 % more objects}. */
     public static String growth(MetricId metric, Amount now, Optional<Amount> before) {
         BigDecimal factor = Severity.factor(now, before);
         String what = metric == Metric.INSTRUCTIONS ? "work" : MetricWords.name(metric);
@@ -133,7 +133,7 @@ public final class Headline {
                         : value(check.limit().measure().id(), before, check.actual()));
     }
 
-    /** Sizes and durations have their unit. Other values have enough digits to tell them from another. */
+    /** Sizes and durations have their unit. Other values have enough digits to distinguish them from another. */
     private static String value(MetricId metric, Amount amount, Amount other) {
         BigDecimal value = Numbers.value(MetricWords.scaled(metric, amount));
         String number = Numbers.brief(value, Numbers.value(MetricWords.scaled(metric, other)));

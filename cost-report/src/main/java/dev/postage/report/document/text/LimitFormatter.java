@@ -66,7 +66,7 @@ public final class LimitFormatter {
                 : briefOrigin(origin);
     }
 
-    /** The same without the value of an option. */
+    /** Where a limit was set, without the value of an option. */
     public static String briefOrigin(Origin origin) {
         return switch (origin) {
             case Origin.CommandLine option -> isAnnotation(option) ? option.text() : "--limit";
@@ -80,7 +80,7 @@ public final class LimitFormatter {
         return option.text().equals("@MessageCost");
     }
 
-    /** Counts the limits, with the default ones apart: {@code 3 limits and 2 default limits}. */
+    /** Counts the limits, and the default limits separately: {@code 3 limits and 2 default limits}. */
     public static String counted(List<LimitCheck> checks) {
         long defaults = checks.stream()
                 .filter(check -> check.limit().origin() instanceof Origin.BuiltIn)

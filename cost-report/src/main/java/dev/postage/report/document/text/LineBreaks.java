@@ -35,7 +35,7 @@ public final class LineBreaks {
         return wrap(text, width, word -> word);
     }
 
-    /** The same, with a way to shorten the words other than paths and commands if the text needs several lines. */
+    /** Wraps one line at a width. If it needs several lines, words other than paths and commands may be shortened. */
     public static List<String> wrap(String text, int width, UnaryOperator<String> shorten) {
         if (PlainText.width(text) <= width) {
             return List.of(text);

@@ -64,7 +64,7 @@ public final class MetricFormatter {
         return inWords(measured, _ -> true);
     }
 
-    /** The same for only some of them. */
+    /** The chosen built-in metrics of a message in words. */
     public static String inWords(Measured measured, Predicate<MetricId> chosen) {
         return MetricWords.list(
                 builtIn(measured.metrics()).stream()
@@ -134,7 +134,7 @@ public final class MetricFormatter {
                 compared(measured), metric -> measured.metricDetails().moved(metric) || broken.contains(metric));
     }
 
-    /** Those of {@link #comparedInReport} whose cost per message differs from the baseline. */
+    /** The metrics of {@link #comparedInReport} whose cost per message differs from the baseline. */
     public static List<MetricId> changed(Measured measured) {
         List<MetricId> differing = measured.before()
                 .map(before -> differing(measured.steady(), before))

@@ -80,7 +80,7 @@ public final class MetricWords {
         return metric.type().isTime() ? Durations.of(amount) : Numbers.perMessage(amount);
     }
 
-    /** The same with its sign. */
+    /** A cost per message, with its sign. */
     public static String signed(MetricId metric, Amount amount) {
         return metric.type().isTime() ? Durations.signed(Numbers.value(amount)) : Numbers.signed(amount);
     }
@@ -105,7 +105,7 @@ public final class MetricWords {
         return scaledName(metric) + " " + Numbers.brief(from, to) + " -> " + Numbers.brief(to, from);
     }
 
-    /** The same for a check of a test; empty without a baseline. */
+    /** The old and the new value of a test's check; empty without a baseline. */
     public static Optional<String> change(TestSuite.Check check) {
         return check.baseline().map(before -> change(check.measure().id(), before, check.actual()));
     }

@@ -53,12 +53,12 @@ public final class Numbers {
         return fixed(value, briefDecimals(value));
     }
 
-    /** The same for an amount per message. */
+    /** Formats an amount per message briefly. */
     public static String brief(Amount amount) {
         return brief(value(amount));
     }
 
-    /** The same, with as many more decimals as it takes to tell the value from another. */
+    /** Formats a value briefly, with as many decimals as it takes to distinguish it from another. */
     static String brief(BigDecimal value, BigDecimal other) {
         return isWhole(value) || value.subtract(other).abs().compareTo(step(briefDecimals(value))) >= 0
                 ? brief(value)
@@ -93,7 +93,7 @@ public final class Numbers {
         return growth(value(more), base);
     }
 
-    /** The same for the change from one amount to another, which may cover different numbers of messages. */
+    /** The signed change in per cent from one amount to another, which may cover different numbers of messages. */
     public static String change(Amount now, Amount before) {
         return growth(value(now).subtract(value(before)), before);
     }

@@ -41,7 +41,7 @@ public final class TimeNotes {
         return duration(measured).map(time -> "about " + time);
     }
 
-    /** The same without "about", for a column. */
+    /** The {@link #estimate} without "about", for a column. */
     public static Optional<String> duration(Measured measured) {
         if (!measured.steady().has(TIME)) {
             return Optional.empty();

@@ -28,7 +28,10 @@ public final class UncheckedLimits {
                 .toList();
     }
 
-    /** The same for one scenario, to follow its name; empty if it did not pass or every limit was checked. */
+    /**
+     * The note on one scenario's unchecked limits, to follow its name; empty if it did not pass or every limit was
+     * checked.
+     */
     private static Optional<String> note(Measured measured) {
         List<LimitCheck> unchecked = unchecked(measured);
         if (measured.verdict() != Word.PASS || unchecked.isEmpty()) {

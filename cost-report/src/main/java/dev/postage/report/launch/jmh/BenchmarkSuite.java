@@ -73,7 +73,7 @@ public final class BenchmarkSuite {
         return benchmark.parameters().containsValue(List.of(ScenarioPlan.SIZE));
     }
 
-    /** Those of the benchmarks that belong to one of the classes with these binary names. */
+    /** A suite with only the benchmarks that belong to the classes with these binary names. */
     public BenchmarkSuite inClasses(Set<String> names) {
         return new BenchmarkSuite(
                 command,

@@ -42,8 +42,9 @@ final class JmhCatalog {
     /**
      * The selected benchmarks, sorted by name.
      *
-     * @param arguments those of JMH's main class
-     * @throws IllegalArgumentException if JMH or its list is missing, or it rejects the arguments; the message is for the user
+     * @param arguments the arguments of JMH's main class
+     * @throws IllegalArgumentException if JMH or its list is missing, or it rejects the arguments; the message is for
+     *     the user
      */
     static List<Benchmark> read(List<Path> classPath, List<String> arguments) {
         try (URLClassLoader jmh = new URLClassLoader(urls(classPath), ClassLoader.getPlatformClassLoader())) {

@@ -9,7 +9,9 @@ import java.util.regex.Pattern;
  * less than {@link Redaction}, and depends on nothing that differs between machines.
  */
 final class SecretParameters {
-    /** These name the secret itself, unlike {@code passwordLength}, {@code key} or {@code bypass}. */
+    /**
+     * The parameter names that denote the secret itself, unlike {@code passwordLength}, {@code key} or {@code bypass}.
+     */
     private static final Pattern CERTAIN_NAME = Pattern.compile(
             "(?i:.*(passw(or)?d|passphrase|pwd|secret|credential|(api|access|auth|private|secret).?(key|token))s?"
                     + "|(.*[_.-])?(pass|pw|pin|otp|cvv))\\d*|.*[a-z](Pass|Pw|Pin|Otp|Cvv)\\d*");

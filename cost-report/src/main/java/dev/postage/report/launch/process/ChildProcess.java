@@ -47,7 +47,7 @@ public final class ChildProcess implements AutoCloseable {
                 command, tree, OutputPump.start(tree.process().getInputStream(), copy, command.mask(), () -> {}));
     }
 
-    /** Lets a {@linkplain #startHeld held} process go on. The rest of its standard input is empty. */
+    /** Lets a {@linkplain #startHeld held} process continue. The rest of its standard input is empty. */
     public void release() {
         closeInput(new byte[] {'\n'});
     }

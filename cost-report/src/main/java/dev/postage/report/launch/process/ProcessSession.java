@@ -23,7 +23,7 @@ public record ProcessSession(ProcessHandle leader) implements AutoCloseable {
         return Stream.concat(tool, words.stream()).toList();
     }
 
-    /** Those that are running, including descendants that have begun another session. */
+    /** The session's processes that are running, including descendants that have begun another session. */
     public List<ProcessHandle> members() {
         return Stream.of(
                         Stream.of(leader),

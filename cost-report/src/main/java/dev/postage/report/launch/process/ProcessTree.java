@@ -107,7 +107,7 @@ final class ProcessTree {
         release();
     }
 
-    /** The same for any processes. */
+    /** Ends the given processes, first with SIGTERM and then with SIGKILL. */
     static void end(Supplier<List<ProcessHandle>> running) {
         List<ProcessHandle> all = running.get();
         all.forEach(ProcessHandle::destroy);

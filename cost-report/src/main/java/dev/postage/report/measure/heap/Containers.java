@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import shark.HeapObject.HeapClass;
 
-/** Tells the fields that a developer would look for from the insides of collections, and from Postage's own. */
+/** Distinguishes the fields that a developer would look for from the internals of collections and of Postage. */
 final class Containers {
     private static final Pattern CONTAINER =
             Pattern.compile("java\\.(util(\\.concurrent(\\.\\w+)?|\\.function)?|lang\\.ref|nio|io|math|beans)\\.[^.]+"

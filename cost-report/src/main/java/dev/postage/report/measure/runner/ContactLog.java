@@ -88,7 +88,7 @@ record ContactLog(List<Entry> entries) {
                 .toList();
     }
 
-    /** Whether the program has talked to other processes, and may go on doing so in the background. */
+    /** Whether the program has talked to other processes, and may keep doing so in the background. */
     public boolean reachedOtherProcesses() {
         return entries.stream().map(Entry::keyword).anyMatch(Set.of("connect", "listen", "process")::contains);
     }

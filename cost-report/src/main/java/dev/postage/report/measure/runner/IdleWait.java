@@ -30,7 +30,10 @@ final class IdleWait {
     /** How many snapshots in a row must be the same. */
     private static final int QUIET_POLLS = 2;
 
-    /** The same if more work is likely to come: five to ten seconds, which is enough for a consumer to join its group. */
+    /**
+     * How many snapshots in a row must be the same if more work is likely to come: five to ten seconds, which is enough
+     * for a consumer to join its group.
+     */
     private static final int PATIENT_POLLS = 40;
 
     /** A guessed handler is a timer if it runs between this many snapshots although there has been one message at most. */
@@ -39,7 +42,7 @@ final class IdleWait {
     /** A consumer without a row is taken to be at work if the background runs this many instructions between two snapshots. */
     private static final long BUSY_INSTRUCTIONS = 1_000_000;
 
-    /** No service receives a message in fewer. */
+    /** No service receives a message in fewer instructions. */
     private static final long LEAST_INSTRUCTIONS_PER_MESSAGE = 20;
 
     /**
@@ -148,7 +151,7 @@ final class IdleWait {
         long startNs = System.nanoTime();
         List<State> states = new ArrayList<>(List.of(before));
         Map<String, Integer> activePolls = new HashMap<>();
-        // a slow timer must not restart a patient wait again and again, so guessed handlers are timed apart
+        // a slow timer must not restart a patient wait again and again, so guessed handlers are timed separately
         int quiet = 0;
         int handlersQuiet = 0;
         while (quiet < (n > 0 && expectsMore(states, n) ? PATIENT_POLLS : QUIET_POLLS) || handlersQuiet < QUIET_POLLS) {
@@ -170,7 +173,10 @@ final class IdleWait {
         return states;
     }
 
-    /** After more messages than that, a timer differs from a slow consumer only in that it never catches up. */
+    /**
+     * Whether a guessed handler is a timer. After more than one message, a timer differs from a slow consumer only in
+     * that it never catches up.
+     */
     private static boolean isTimer(int activePolls, long calls, long n) {
         return n <= 1 ? activePolls >= TIMER_POLLS : activePolls >= 3 * PATIENT_POLLS && calls > n;
     }

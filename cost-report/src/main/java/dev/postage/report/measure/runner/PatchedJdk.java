@@ -42,7 +42,10 @@ public record PatchedJdk(Path folder, Clock clock) {
     /** Less than about 100 MB, where the 10 MB that the agent keeps about the startup classes could be too much. */
     private static final Pattern SMALL_HEAP =
             Pattern.compile("-(Xmx|XX:MaxHeapSize=)(\\d{1,2}[mM]|\\d{1,5}[kK]|\\d{1,8})");
-    /** It normally takes seconds, but the time limit of a short run may not be enough. */
+    /**
+     * The shortest time limit for patching the JDK. That normally takes seconds, but the time limit of a short run may
+     * not be enough.
+     */
     private static final Duration SHORTEST_LIMIT = Duration.ofMinutes(5);
 
     /**

@@ -90,7 +90,7 @@ public final class ScenarioRunner {
     }
 
     /**
-     * The same, discarding what the programs print.
+     * Like {@link #another()}, but discards what the programs print.
      *
      * @throws LaunchException if its folder cannot be created
      */
@@ -174,7 +174,7 @@ public final class ScenarioRunner {
     /**
      * Runs a scenario once, to measure the peak memory of one message.
      *
-     * @param classes those whose lines are named, as in {@link #runByLine}
+     * @param classes the classes whose lines are named, as in {@link #runByLine}
      * @throws LaunchException as {@link #run(ScenarioPlan, long, Start, boolean)}
      */
     public PeakMemory runForPeak(ScenarioPlan plan, long deliveries, PeakMemory.Message message, List<String> classes)

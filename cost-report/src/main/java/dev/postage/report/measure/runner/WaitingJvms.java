@@ -44,7 +44,7 @@ final class WaitingJvms {
         }
     }
 
-    /** @param files those of the runner */
+    /** @param files the runner's files */
     WaitingJvms(AgentFiles files, LongSupplier nanoTime, Starter starter) {
         this.files = files;
         this.starter = starter;

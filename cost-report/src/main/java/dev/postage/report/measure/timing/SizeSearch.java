@@ -33,7 +33,7 @@ final class SizeSearch {
     /**
      * The numbers of messages of the two JVMs whose difference is timed.
      *
-     * @param warmUp those of the shorter JVM
+     * @param warmUp the number of messages of the shorter JVM
      * @param timed how many more the longer JVM handles
      * @param limit why the runs are shorter than they should be, as a clause
      */

@@ -19,8 +19,8 @@ record Usage(long messages, long elapsedNs, ProcessorTime processor, long bytes,
     /**
      * Where the processor time went.
      *
-     * @param threadsNs that of the Java threads; misses threads that live for a few milliseconds
-     * @param processNs that of the whole process, including the JIT and the garbage collector
+     * @param threadsNs the time of the Java threads; misses threads that live for a few milliseconds
+     * @param processNs the time of the whole process, including the JIT and the garbage collector
      * @param compilingNs how long the JIT worked
      */
     record ProcessorTime(long threadsNs, long processNs, long compilingNs) {

@@ -34,19 +34,19 @@ record DependencyResolver(Maven maven, Path folder, Cleanup cleanup) {
             return result.exitCode() == 0;
         }
 
-        /** Whether it failed because the repositories answered, but lack a file. */
+        /** Whether resolving failed because the repositories answered, but lack a file. */
         boolean lacksFile() {
             return !succeeded() && Maven.lacksFile(result.text());
         }
 
-        /** Whether it failed because the POM of this release is missing. */
+        /** Whether resolving failed because the POM of this release is missing. */
         boolean lacks(Dependency release) {
             Library library = release.library();
             return lacksFile()
                     && result.text().contains(library.group() + ":" + library.artifact() + ":pom:" + release.version());
         }
 
-        /** Whether it failed because no BOM gives this dependency a version. */
+        /** Whether resolving failed because no BOM gives this dependency a version. */
         boolean lacksVersion(Dependency dependency) {
             Library library = dependency.library();
             return result.text().contains(".version' for " + library.group() + ":" + library.artifact() + ":jar");

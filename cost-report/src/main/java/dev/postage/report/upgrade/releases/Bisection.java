@@ -80,7 +80,10 @@ public record Bisection(ReleaseMeasurements releases, Steps steps) {
                 releases.release(left.get(1)).cost().steady(metric));
     }
 
-    /** The program may fail with a release in the middle; the search goes on with its neighbours. */
+    /**
+     * Measures a release. The program may fail with one in the middle of the range; the search then continues with its
+     * neighbours.
+     */
     private Optional<MeasuredRelease> tried(String version, MetricId metric) throws InterruptedException {
         try {
             MeasuredRelease release = releases.release(version);

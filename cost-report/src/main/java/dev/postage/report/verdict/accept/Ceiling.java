@@ -103,7 +103,7 @@ public record Ceiling(BigDecimal percent, BigDecimal amount, Optional<MetricType
         return written(checks, "a ", "up to ");
     }
 
-    /** The same for a sentence that puts an article before it. */
+    /** The ceiling in words, for a sentence that puts its own article before it. */
     String withoutArticle(Collection<LimitCheck> checks) {
         return written(checks, "", "");
     }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Groups the causes that seem to be one change. Their line names each of them, so it accepts no other cause. */
 final class RelatedCauses {
-    /** So many causes in one class, or methods of one name, are no coincidence. */
+    /** This many causes in one class, or methods of one name, are no coincidence. */
     private static final int MIN_ALIKE = 3;
 
     private static final Pattern MEMBER = Pattern.compile("^([\\w.$]+)[#.]([\\w<>]+).*");

@@ -39,7 +39,7 @@ public record BaseCommit(
         return GrowthRule.BETWEEN_COMMITS;
     }
 
-    /** It can be too high, because a method and its callee both show one saving. */
+    /** The result can be too high, because a method and its callee both show one saving. */
     @Override
     public long mainSaving(JudgedTest row) {
         TestCost cost = row.cost();

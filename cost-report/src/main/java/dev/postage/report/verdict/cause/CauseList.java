@@ -27,7 +27,7 @@ final class CauseList {
 
     private record Entry(JudgedTest row, Attribution attribution) {}
 
-    /** @param resources those that have changed; none can be ruled out, so each cause mentions them */
+    /** @param resources the resources that have changed; none can be ruled out, so each cause mentions them */
     CauseList(List<CodeChange> resources) {
         this.resources = resources;
     }

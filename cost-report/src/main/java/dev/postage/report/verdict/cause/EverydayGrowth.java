@@ -44,7 +44,9 @@ final class EverydayGrowth {
                 });
     }
 
-    /** Whether it is a set-up method that keeps its limits together with its tests, as after taking over their work. */
+    /**
+     * Whether a row is a set-up method that keeps its limits together with its tests, as after taking over their work.
+     */
     private static boolean isSmallBesideTests(OwnGrowth setUp, List<OwnGrowth> rows) {
         List<OwnGrowth> tests =
                 rows.stream().filter(row -> setUp.cost().prepares(row.cost())).toList();

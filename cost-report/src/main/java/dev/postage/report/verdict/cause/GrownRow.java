@@ -35,7 +35,10 @@ public record GrownRow(
         return suite.suspects().of(row, /* remote= */ false);
     }
 
-    /** The same with those that have none, unless timing alone can break its limits. Mere checks come last. */
+    /**
+     * The {@link #linked} changes and, unless timing alone can break the row's limits, the changes without a visible
+     * link. Mere checks come last.
+     */
     List<CodeChange> suspects() {
         List<CodeChange> checks = suite.costs().checksAmong(suite.costs().in(row));
         return suite.suspects().of(row, size.isRepeatableIn(row)).stream()

@@ -38,7 +38,7 @@ public record GrowthRule(
             waiving(GrowthElsewhere.NO_SECOND_RUN, _ -> Waiver.NOT_RECOUNTED),
             counting(GrowthElsewhere.ELSEWHERE, GrownRow::likeliestCause));
 
-    /** The same for a saved baseline, which cannot run again. */
+    /** The rules for a saved baseline, which cannot run again. */
     public static final List<GrowthRule> SINCE_SAVING = List.of(
             waiving(OtherWork.FAILED_AT_BASE, OtherWork::waiverOfFailure),
             waiving(OtherWork.OTHER_DATA, _ -> Waiver.OTHER_DATA),

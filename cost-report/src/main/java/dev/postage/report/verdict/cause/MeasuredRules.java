@@ -34,7 +34,8 @@ public final class MeasuredRules {
     }
 
     /**
-     * The same suite with causes and waivers. A row stays as it is if its own cost cannot be told from one-time work.
+     * A copy of the suite with causes and waivers. A row is unchanged if its own cost cannot be separated from one-time
+     * work.
      */
     public JudgedSuite explain(JudgedSuite checked, GrowthSize size) {
         Map<MethodKey, JudgedTest> judged = new HashMap<>();

@@ -35,7 +35,7 @@ final class MethodTotals {
 
     private final Map<MethodKey, Counts> totals = new HashMap<>();
 
-    /** @param rows those that do the same work as in the baseline */
+    /** @param rows the rows that do the same work as in the baseline */
     MethodTotals(SavedSuite baseline, SuiteCost suite, List<OwnGrowth> rows) {
         this.baseline = baseline;
         this.suite = suite;
@@ -103,7 +103,7 @@ final class MethodTotals {
         return sameTotals || (!callsMore && comesFirst(row));
     }
 
-    /** Whether it has taken over one-time work from a row that now runs later, or not at all. */
+    /** Whether a row has taken over one-time work from a row that now runs later, or not at all. */
     private boolean comesFirst(OwnGrowth row) {
         long added = row.oneTimeGrowth();
         return added > 0

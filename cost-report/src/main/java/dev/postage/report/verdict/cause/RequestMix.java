@@ -15,7 +15,10 @@ import dev.postage.report.verdict.change.SuiteChanges;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Tells whether an endpoint, listener or job got the same requests as at the base, and what chance can add to them. */
+/**
+ * Decides whether an endpoint, listener or job got the same requests as at the base, and how much noise can add to
+ * their cost.
+ */
 final class RequestMix {
     /** With fewer later requests than this, even the cheapest one may still have been filling caches. */
     private static final int MIN_WARM_REQUESTS = 3;
@@ -105,7 +108,7 @@ final class RequestMix {
                 && !check.limit().permits(new Amount(cheapest + excess, 1), now);
     }
 
-    /** Whether it got enough later requests for the cheapest one to have found the caches filled. */
+    /** Whether a row got enough later requests for the cheapest one to have found the caches filled. */
     private static boolean isWarm(OwnGrowth row) {
         return row.runs() >= MIN_WARM_REQUESTS && row.test().compared().later().isPresent();
     }

@@ -43,7 +43,7 @@ public final class ChangeReach {
     /** By class, the positions in {@link #changes} of the indirect changes that have no code to run. */
     private final Map<String, List<Integer>> declarations = new HashMap<>();
 
-    /** The same for the changed methods that ran anywhere, and so may have set the static fields of their class. */
+    /** By class, the positions of the changed methods that ran anywhere, and so may have set its static fields. */
     private final Map<String, List<Integer>> executed = new HashMap<>();
 
     /**
@@ -78,7 +78,7 @@ public final class ChangeReach {
         code.methods().forEach(method -> addAround(method, byClass));
     }
 
-    /** Whether it has no code that a test could be seen to run, like an annotation on an interface's method. */
+    /** Whether a change has no code that a test could be seen to run, like an annotation on an interface's method. */
     public boolean isDeclarative(CodeChange change) {
         return switch (change.kind()) {
             case DECLARATION, REMOVED -> true;

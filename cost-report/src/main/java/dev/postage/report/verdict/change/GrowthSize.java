@@ -4,7 +4,7 @@ import dev.postage.report.verdict.WideLimits;
 
 /** Which limits the rows were checked against. */
 public enum GrowthSize {
-    /** The strict limits, where notices start. It takes statistics to tell such growth from noise. */
+    /** The strict limits, where notices start. It takes statistics to distinguish such growth from noise. */
     SMALL,
     /** The {@link WideLimits}, which fail any gate. */
     LARGE;

@@ -185,7 +185,7 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
                 && edits.alreadyAllocated(method, site.callee().replace("#<init>", ""));
     }
 
-    /** It is only known in instructions. */
+    /** A method's own cost at the base, which is only known in instructions. */
     private double ownBefore(EditedMethod method) {
         MetricDiff own = sample.diff(method.key()).in(BaseCommit.OWN_INSTRUCTIONS);
         return metric != Metric.INSTRUCTIONS || own.callsBefore() == 0

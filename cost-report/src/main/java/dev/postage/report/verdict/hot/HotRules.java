@@ -32,7 +32,7 @@ public final class HotRules {
     /** A message may cost this many times the mean of all calls, of which most can be idle ticks. */
     private static final int COSTLIEST_CALL = 10;
 
-    /** Growth is no chance if it is this many times the difference between two runs of one commit. */
+    /** Growth is not noise if it is this many times the difference between two runs of one commit. */
     private static final int SPREADS = 2;
 
     /** A thread that has to wait for a lock or a queue allocates a node. */
@@ -139,7 +139,7 @@ public final class HotRules {
             HOT_TRADE,
             NOT_REPEATED);
 
-    /** Why growth passes with a notice, by the name of the rule. Any other excuse is that it may be chance. */
+    /** Why growth passes with a notice, by the name of the rule. Every other rule excuses growth as possible noise. */
     public static final Map<String, String> NOTICES = Map.of(
             SMALL_GROWTH.name(), "the growth is small",
             ERROR_PATH.name(), "that test ends in an exception",
@@ -190,7 +190,7 @@ public final class HotRules {
 
     private HotRules() {}
 
-    /** Whether a call with this mean cost may add so much more, without {@code --strict}. */
+    /** Whether a call with this mean cost may add {@code added} more, without {@code --strict}. */
     public static boolean allows(Metric metric, Amount mean, long added) {
         return allowance(Limit.defaultsFor(List.of(metric)).getFirst(), mean)
                 .permits(new Amount(mean.difference() + added * mean.messages(), mean.messages()));

@@ -80,7 +80,7 @@ public record HotSample(
                                 after(other).spentIn(callee) > 0 || growth * growth(other, Metric.INSTRUCTIONS) < 0);
     }
 
-    /** Whether it was {@link #entered}, and its changed lines may have run. Only calls are counted by line. */
+    /** Whether a method was {@link #entered}, and its changed lines may have run. Only calls are counted by line. */
     public boolean ranChangeIn(EditedMethod method) {
         MethodCost cost = after(method.key());
         boolean skipped = cost.calls() > 0
@@ -95,7 +95,7 @@ public record HotSample(
         return MetricId.standard().stream().allMatch(metric -> growth(method, metric) == 0);
     }
 
-    /** Whether chance can decide which calls it gets, and what they find. */
+    /** Whether timing can affect which calls the method gets, and what state they find. */
     boolean dependsOnTiming() {
         return row.map(test -> test.cost().dependsOnTiming()).orElse(true);
     }
@@ -124,7 +124,7 @@ public record HotSample(
         return check.withOutcome(DoublingRule.NEW_LOCK.appliesTo(diff()) ? Outcome.BROKEN : Outcome.HELD);
     }
 
-    /** What all calls of a method have added, beyond what so many calls cost before. */
+    /** What all calls of a method have added, beyond what the same number of calls cost before. */
     double growth(MethodKey method, MetricId metric) {
         return diff(method).in(metric::of).addedAtSameCalls();
     }

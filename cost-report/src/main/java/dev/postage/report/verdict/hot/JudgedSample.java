@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  *
  * @param broken the limits that fail it, the worst first
  * @param rule the name of the rule that fails it, or that has excused its growth; empty if it keeps the limits
- * @param cause that of the first broken limit
+ * @param cause the cause of the first broken limit
  */
 public record JudgedSample(HotSample sample, List<LimitCheck> broken, Optional<String> rule, Optional<HotCause> cause) {
 
@@ -95,7 +95,7 @@ public record JudgedSample(HotSample sample, List<LimitCheck> broken, Optional<S
         return second.fails() ? excused(sample, Optional.of(HotRules.NOT_REPEATED.name())) : second;
     }
 
-    /** Its own check of the same limit, which holds if a rule has excused it. */
+    /** This sample's check of the same limit as another check. It holds if a rule has excused it. */
     private LimitCheck resultOf(LimitCheck other) {
         LimitCheck own = sample.check(other.limit());
         return broken.contains(own) ? own : own.withOutcome(LimitCheck.Outcome.HELD);

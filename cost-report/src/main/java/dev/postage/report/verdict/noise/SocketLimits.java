@@ -7,7 +7,10 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Counts;
 
-/** Decides when the default limits on round trips, delayed writes and blocked time can tell a regression from timing. */
+/**
+ * Decides when the default limits on round trips, delayed writes and blocked time can distinguish a regression from
+ * timing noise.
+ */
 public final class SocketLimits {
     private static final MetricId ROUND_TRIPS =
             MetricId.parse(MetricType.SOCKET_ROUND_TRIPS.key()).orElseThrow();

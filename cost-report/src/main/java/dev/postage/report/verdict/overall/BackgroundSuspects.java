@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /**
  * The changed methods that fail by the {@link BackgroundRule} if their growth repeats.
  *
- * @param open those that have not been counted again
+ * @param open the methods that have not been counted again
  * @param sameTests whether the first runs of both commits had the same tests, any of which may feed those threads
  */
 public record BackgroundSuspects(Set<MethodKey> open, Set<MethodKey> repeated, boolean sameTests, boolean strict) {

@@ -37,7 +37,10 @@ public final class DoublingRule {
     /** A method whose price moves by less is merely called more often. */
     private static final double SAME_PRICE = 0.1;
 
-    /** From so many on, they vary: one FreeMarker template took 22 in 714 operations, and then 26 in 746. */
+    /**
+     * From this many on, the number of shared locks varies: one FreeMarker template took 22 in 714 operations, and then
+     * 26 in 746.
+     */
     private static final int MANY_SHARED_LOCKS = 20;
 
     private static final int LOCK_NOISE_PERCENT = 25;

@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * What a result has not checked, apart from single rows and changed methods.
  *
- * @param modules those whose tests were not all counted at both commits
+ * @param modules the modules whose tests were not all counted at both commits
  * @param tests the missing tests of each suite that has any
- * @param benchmarks those that the change can reach, and that were left out to save time
+ * @param benchmarks the benchmarks that the change can reach, and that were left out to save time
  * @param everything whether a check was asked for, and no row has a result
  */
 public record Gaps(List<String> modules, List<MissingTests> tests, List<String> benchmarks, boolean everything) {

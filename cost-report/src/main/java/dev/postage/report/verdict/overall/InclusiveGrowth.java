@@ -48,7 +48,10 @@ final class InclusiveGrowth {
         }
     }
 
-    /** A loop that polls runs more often by chance, but hardly by the same number of instructions for each message. */
+    /**
+     * Whether growth cannot be noise. A polling loop may happen to run more often, but hardly by the same number of
+     * instructions for each message.
+     */
     static boolean isCertain(long lower, long more, long messages) {
         boolean regular = more > 0 && more % messages == 0 && lower % messages == 0;
         return regular || more > lower + FEW_INSTRUCTIONS * messages;
@@ -59,7 +62,7 @@ final class InclusiveGrowth {
         return !before.isEmpty() && now.containsKey(name(method));
     }
 
-    /** Whether it costs more. A method that is new or unchanged is judged by the edited methods that call it. */
+    /** Whether a method costs more. A method that is new or unchanged is judged by the edited methods that call it. */
     boolean grew(MethodKey method) {
         List<String> edited =
                 reachable(name(method), each -> isEdited(each) ? Set.of() : callers.getOrDefault(each, Set.of()))

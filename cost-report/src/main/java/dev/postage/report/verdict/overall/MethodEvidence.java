@@ -7,10 +7,10 @@ import java.util.Set;
  * What the parts of a report know about the changed methods. Cost tests and most benchmarks give no costs of methods,
  * so those that they list or blame count as checked too.
  *
- * @param compared those with a cost on both sides, in most of their work
- * @param partial those that did most of their work, in some module or at the base, where it could not be compared
- * @param inScenarios those that a checked scenario lists
- * @param blamed the {@linkplain MethodKey#qualifiedName names} of those that were measured as a cause
+ * @param compared the methods with a cost on both sides, in most of their work
+ * @param partial the methods that did most of their work, in some module or at the base, where it could not be compared
+ * @param inScenarios the methods that a checked scenario lists
+ * @param blamed the {@linkplain MethodKey#qualifiedName names} of the methods that were measured as a cause
  */
 public record MethodEvidence(
         Set<MethodKey> compared, Set<MethodKey> partial, Set<MethodKey> inScenarios, Set<String> blamed) {

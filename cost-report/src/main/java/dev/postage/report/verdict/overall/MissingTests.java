@@ -48,7 +48,7 @@ public record MissingTests(
      * Tests have run no changed code if all of that ran in the compared rows.
      *
      * @param suite has the tests {@linkplain #markUncounted marked}
-     * @param changes those of all modules
+     * @param changes the changes of all modules
      * @param lostJvm whether nothing is known about one of today's JVMs
      * @param old whether the tests have counts at neither commit
      */
@@ -74,7 +74,7 @@ public record MissingTests(
         return new MissingTests(names, mayHaveRunChange, leftOutAtBoth, Optional.of(unchecked));
     }
 
-    /** Whether they could hide growth, given what else is known about the change. */
+    /** Whether the missing tests could hide growth, given what else is known about the change. */
     boolean mayHideGrowth(Set<MethodKey> uncheckedMethods, Set<String> changedLibraries) {
         return leftOutAtBoth
                 .map(ran -> !Collections.disjoint(ran, uncheckedMethods)

@@ -20,15 +20,15 @@ public record ShardedModule(String name, List<Set<State>> shards) {
         /** All its tests fail, and none has counts. */
         FAILING,
         FAILING_AT_BASE,
-        /** Its build or test JVM broke down, or its tests passed without counts. */
+        /** The module's build or test JVM broke down, or its tests passed without counts. */
         LOST,
         /** Some or all of its counts are missing at either commit. */
         INCOMPLETE,
-        /** Its tests pass, but the agent could count none of them at either commit. */
+        /** The module's tests pass, but the agent could count none of them at either commit. */
         UNCOUNTABLE,
         /** A test has grown enough to fail, but the shard ran no change that can have reached it. */
         UNEXPLAINED,
-        /** It ran a change that may explain the growth of any test, such as an upgraded library. */
+        /** The module ran a change that may explain the growth of any test, such as an upgraded library. */
         RAN_SUSPECT
     }
 

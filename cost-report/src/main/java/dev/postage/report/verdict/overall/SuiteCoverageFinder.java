@@ -168,7 +168,7 @@ public record SuiteCoverageFinder(JudgedSuite judged, Optional<SavedSuite> basel
                                 .isEmpty());
     }
 
-    /** Chance and test data must not fail a build, and nor must an edit to the tests alone. */
+    /** The reasons for an unchecked method that do not fail a build: noise, test data, and edits to the tests alone. */
     private static Set<Unchecked> tolerated(List<CodeChange> changed) {
         Set<Unchecked> reasons =
                 EnumSet.of(Unchecked.WAIVED, Unchecked.REPAIRED, Unchecked.OTHER_DATA, Unchecked.RANDOM_DATA);

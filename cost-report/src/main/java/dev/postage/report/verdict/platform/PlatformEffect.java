@@ -9,7 +9,7 @@ import java.util.Optional;
  * How a baseline from another platform was compared.
  *
  * @param origin the baseline's platform, for people
- * @param missingMetrics those that a baseline from this platform would limit, but that this one lacks
+ * @param missingMetrics the metrics that a baseline from this platform would limit, but that this one lacks
  * @param added for a scenario, what was added to the baseline's steady cost, over all messages; may be negative
  * @param excused the rows of a suite that keep a limit only because the baseline was adjusted
  * @param unclear the rows of a suite that fail or pass, depending on the platform's share in the cost of changed code

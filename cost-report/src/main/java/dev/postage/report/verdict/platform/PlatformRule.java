@@ -14,10 +14,13 @@ import java.util.Set;
  *
  * @param system what the calls into the operating system cost now, if it is another; otherwise zero
  * @param edited whether the program may have changed
- * @param metrics those that both sides measured
+ * @param metrics the metrics that both sides measured
  */
 public record PlatformRule(Counts system, boolean edited, List<MetricId> metrics) {
-    /** It is the program that asks for the others, such as writes and waits, so only another system can move them. */
+    /**
+     * The metrics that another JDK can change. The others, such as writes and waits, follow from what the program asks
+     * for, so only another operating system can change them.
+     */
     private static final Set<MetricType> UP_TO_THE_JDK = Set.of(
             MetricType.TIME,
             MetricType.LOCKS,

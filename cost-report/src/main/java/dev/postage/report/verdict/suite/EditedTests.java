@@ -34,7 +34,7 @@ public final class EditedTests {
     /**
      * The rows that have grown by enough to fail, and those whose edit leaves a changed or a hot method unchecked.
      *
-     * @param matters tells, from the methods that a row ran at the base, whether other tests cannot replace it
+     * @param matters decides, from the methods that a row ran at the base, whether other tests cannot replace it
      * @param changes only asked for if a row may matter
      */
     public static List<JudgedTest> toDecide(
@@ -54,11 +54,11 @@ public final class EditedTests {
     }
 
     /**
-     * Tells which changed methods the edited tests may have to check. A shard cannot know, since other shards may have
-     * most of a method's work, and must not pass where one run of all tests would fail.
+     * Decides which changed methods the edited tests may have to check. A shard cannot know, since other shards may
+     * have most of a method's work, and must not pass where one run of all tests would fail.
      *
-     * @param work what they cost in all modules; asked for at most once, and only if needed. The result is not thread-
-     *     safe
+     * @param work what they cost in all modules; asked for at most once, and only if needed. The result is not
+     *     thread-safe
      */
     public static Predicate<MethodKey> uncheckedIn(Supplier<MethodWorkload> work, boolean inShard) {
         List<MethodWorkload> once = new ArrayList<>();

@@ -23,7 +23,10 @@ final class RawCosts {
         return combine(one, other, 1);
     }
 
-    /** Never negative: the counters of running threads are not all read at the same instant. */
+    /**
+     * Subtracts two costs. The result is clamped at zero, because the counters of running threads are not all read at
+     * the same instant.
+     */
     static Cost minus(Cost later, Cost earlier) {
         return combine(later, earlier, -1);
     }

@@ -10,12 +10,13 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 
 /**
- * How much work one or more JVMs do. The rates are per hour, so that whole numbers are precise enough. Idle rows are absent.
+ * How much work one or more JVMs do. The rates are per hour, so that whole numbers are precise enough. Idle rows are
+ * absent.
  *
  * @param requests the number of requests, by row
  * @param instructions their instructions, including one-time work
  * @param background by the name of the threads
- * @param allInstructions those of the background and of all rows that are not nested
+ * @param allInstructions the instructions of the background and of all rows that are not nested
  */
 public record ServiceLoad(
         Map<String, Long> requests,

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
- * Subtracts the methods and call paths of two snapshots. The threads that stand for requests stay apart. All others are added up, because a
- * thread may have another name in the later snapshot.
+ * Subtracts the methods and call paths of two snapshots. The threads that represent requests stay separate. All others
+ * are added up, because a thread may have another name in the later snapshot.
  */
 final class ThreadDifference {
     private static final String OTHER_THREADS = "(other threads)";

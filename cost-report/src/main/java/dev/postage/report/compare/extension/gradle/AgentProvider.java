@@ -50,7 +50,7 @@ final class AgentProvider implements CommandLineArgumentProvider {
         test.getJvmArgumentProviders().add(provider);
     }
 
-    /** Its probes would be counted. */
+    /** Removes JaCoCo from a test task, because its probes would be counted. */
     private void removeJacoco(Test test) {
         Object coverage = test.getExtensions().findByName("jacoco");
         if (coverage instanceof JacocoTaskExtension && ((JacocoTaskExtension) coverage).isEnabled()) {

@@ -38,7 +38,7 @@ final class Projects {
         return project.getLayout().getBuildDirectory().get().getAsFile();
     }
 
-    /** Whether it has scenarios, and those are wanted. */
+    /** Whether a project has scenarios, and those are wanted. */
     static boolean hasScenarios(Project project) {
         return Exchange.isSet("scenarios") && project.file("postage.yaml").isFile();
     }

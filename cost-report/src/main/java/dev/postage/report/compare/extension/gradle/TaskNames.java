@@ -11,7 +11,7 @@ final class TaskNames {
 
     private TaskNames() {}
 
-    /** Whether it checks or tidies, and makes nothing that a test could use. */
+    /** Whether a task checks or tidies, and makes nothing that a test could use. */
     static boolean checks(String name) {
         return CHECKS.matcher(name).matches();
     }
@@ -29,7 +29,7 @@ final class TaskNames {
         return name.matches("(?i).*(classes|resources)");
     }
 
-    /** Whether it ends or removes something that another task has started. */
+    /** Whether a task ends or removes something that another task has started. */
     static boolean stops(String name) {
         return name.matches("(?i).*(stop|down|remove|kill|clean).*");
     }

@@ -48,7 +48,7 @@ public record Annotation(Place place, String action, List<String> subjects, List
     }
 
     /**
-     * Where it points.
+     * The source line that an annotation refers to.
      *
      * @param file the name of the source file, without folders
      * @param line from 1

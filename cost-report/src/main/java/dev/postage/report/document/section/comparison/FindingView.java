@@ -19,7 +19,7 @@ public interface FindingView {
     /**
      * A finding that fails.
      *
-     * @param name that of its test case
+     * @param name the name of its test case
      * @param message what follows that name
      * @param gist one line that can be read without the name
      */
@@ -30,7 +30,7 @@ public interface FindingView {
         return of(report, _ -> true);
     }
 
-    /** The same for the kinds of the chosen findings. */
+    /** A view for each kind among the chosen findings. */
     static List<FindingView> of(Result report, Predicate<Finding> chosen) {
 
         Set<Class<?>> seen = new HashSet<>();

@@ -267,7 +267,7 @@ public final class HotSections {
         return List.of(headline(method, method.name()).plain(), cause(cost).plain());
     }
 
-    /** The same for its first cause, on one line. */
+    /** A failure and its first cause as plain text, on one line. */
     public static String summary(HotMethod method) {
         return String.join(" ", sentences(method, method.costs().getFirst()));
     }

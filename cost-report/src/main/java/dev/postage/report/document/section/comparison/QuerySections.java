@@ -78,7 +78,7 @@ public final class QuerySections {
         });
     }
 
-    /** The same for the certain and the possible reads of a loop. */
+    /** A key that is equal for the certain and the possible reads of one loop. */
     private static String loopOf(Waste waste) {
         return waste.rule().replace(ItemWaste.POSSIBLE_READ, ItemWaste.READ)
                 + waste.line().position();

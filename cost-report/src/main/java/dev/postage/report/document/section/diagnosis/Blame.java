@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Names the lines that explain most of the growth, right below the headline of a failure or a notice.
  *
- * @param culprits those of the steady cost or of the cold start
+ * @param culprits the lines blamed for the growth of the steady cost or of the cold start
  */
 record Blame(Measured measured, Culprits culprits) {
     /** The columns that a terminal line has left for the names on a path. */
@@ -30,7 +30,7 @@ record Blame(Measured measured, Culprits culprits) {
 
     private static final String CALLS = " > ";
 
-    /** A second line is named with the first if it has one part in this many of the first's growth. */
+    /** A second line is named with the first if it has a third of the first's growth. */
     private static final int RIVAL_DIVISOR = 3;
 
     static Blame of(Measured measured) {

@@ -123,7 +123,7 @@ public final class ExpensiveLines {
                 .thenComparingInt(Entry::rank));
     }
 
-    /** Whether its advice takes it ahead of more expensive lines. */
+    /** Whether a line's advice takes it ahead of more expensive lines. */
     private boolean leads(Entry entry) {
         return rankedBy == Metric.INSTRUCTIONS && entry.hasFirmAdvice();
     }
@@ -175,7 +175,7 @@ public final class ExpensiveLines {
         return metric.of(total) <= 0 ? 0 : Math.min(100, Math.round(100.0 * metric.of(line) / metric.of(total)));
     }
 
-    /** At most so many lines, each with its advice below it. */
+    /** At most {@code most} lines, each with its advice below it. */
     public Section forTerminal(int most) {
         List<Entry> shown = entries.stream().limit(most).toList();
         Content content = new Content();
@@ -203,7 +203,7 @@ public final class ExpensiveLines {
         return content.items(Tone.WARNING, problems()).toUntitledSection(TITLE, Prominence.FINDING);
     }
 
-    /** Adds sentences below a line, from the second column on and across so many. */
+    /** Adds sentences below a line, in a cell that starts at the second column and spans {@code columns}. */
     static void addRemarks(Table table, List<String> sentences, Tone tone, int columns) {
         for (String text : LineBreaks.fill(sentences, ADVICE_WIDTH, "")) {
             table.row().add(Cell.EMPTY).add(Cell.text(text).in(tone).spanning(columns));

@@ -47,10 +47,10 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines, String l
 
     private static final int USUAL_LINES = 8;
 
-    /** So many of them may be there for their advice alone. */
+    /** This many lines may be listed for their advice alone. */
     private static final int USUAL_ADVICE = 4;
 
-    /** So many may be added because they lead in many tests, and so many for their one-time work. */
+    /** This many lines may be added because they lead in many tests, and as many again for their one-time work. */
     private static final int USUAL_LEADERS = 3;
 
     private static final int SMALL_PERCENT = 10;

@@ -70,7 +70,7 @@ public final class SuiteNotices {
         return content.toSection("Notices", Tone.WARNING, Prominence.FINDING).withRemark("which do not fail the build");
     }
 
-    /** Every change, with a table of at most so many rows. */
+    /** Every change, with a table of at most {@code maxRows} rows. */
     public Section details(Prominence prominence, int maxRows) {
         Content content = new Content().series("change", ranked(), notice -> {
             Table checks = SuiteTables.checks(rows.get(notice.code().subject()));

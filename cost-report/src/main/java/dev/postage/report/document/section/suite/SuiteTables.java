@@ -135,7 +135,7 @@ final class SuiteTables {
                 + suite.unit().label() + ")";
     }
 
-    /** Whether any test tells its own cost from one-time work. */
+    /** Whether any test has its one-time work counted separately from its own cost. */
     boolean hasOneTime() {
         return hasOneTime;
     }
@@ -189,7 +189,7 @@ final class SuiteTables {
      */
     record CheckRow(Text test, TestSuite.Check check, RowKind kind) {
 
-        /** Whether it is on a request's SQL statements or other operations, which explain its other growth. */
+        /** Whether the check is on a request's SQL statements or other operations, which explain its other growth. */
         boolean leads() {
             return kind != RowKind.TEST
                     && SuiteLimits.isOperation(check.measure().id());

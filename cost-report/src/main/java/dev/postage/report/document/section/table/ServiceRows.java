@@ -13,7 +13,7 @@ public final class ServiceRows {
         return service(report, row).equals(Optional.of(row.name()));
     }
 
-    /** Whether it is a whole service that also has rows for its parts. */
+    /** Whether a row is a whole service that also has rows for its parts. */
     public static boolean sumsUpRows(Result report, Measured row) {
         return isWhole(report, row)
                 && report.measured().stream()
@@ -22,7 +22,7 @@ public final class ServiceRows {
                                 .isPresent());
     }
 
-    /** Whether it is a service's background, or the whole service. */
+    /** Whether a row is a service's background, or the whole service. */
     public static boolean hasBackground(Result report, Measured row) {
         return service(report, row)
                 .filter(service ->
