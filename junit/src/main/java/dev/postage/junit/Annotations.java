@@ -36,7 +36,10 @@ final class Annotations {
                 () -> isUnderMaven4(ProcessHandle.current()));
     }
 
-    /** Surefire does not pass on Maven's version, but Maven 3 is started without this property. */
+    /**
+     * Whether a process descends from Maven 4. Surefire does not pass on Maven's version, but Maven 3 is started
+     * without this property.
+     */
     private static boolean isUnderMaven4(ProcessHandle process) {
         return process.parent()
                 .filter(parent ->

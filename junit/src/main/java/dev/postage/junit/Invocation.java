@@ -53,7 +53,7 @@ record Invocation(int position, String label) {
         return of(position, context.getDisplayName(), context.getParent().orElseThrow());
     }
 
-    /** @param template the context of the parameterized test or class, whose own name is no part of the label */
+    /** @param template the context of the parameterized test or class, whose own name is not part of the label */
     static Invocation of(int position, String displayName, ExtensionContext template) {
         return of(position, displayName.replace(template.getDisplayName(), "").strip(), parameterNames(template));
     }

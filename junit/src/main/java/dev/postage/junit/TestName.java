@@ -49,7 +49,7 @@ record TestName(String className, String method, List<Invocation> invocations) {
         return className + "#" + method;
     }
 
-    /** Such as {@code [100]}; empty unless the test is parameterized. */
+    /** The labels of the invocations, such as {@code [100]}; empty unless the test is parameterized. */
     String labels() {
         return invocations.stream().map(each -> "[" + each.label() + "]").collect(Collectors.joining());
     }

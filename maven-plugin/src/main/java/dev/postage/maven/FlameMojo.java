@@ -47,7 +47,10 @@ public final class FlameMojo extends ScenarioMojo {
         reported().put(name(project()), List.of());
     }
 
-    /** A goal from the command line runs in every module, an execution from a POM only in the modules that have it. */
+    /**
+     * Whether this goal runs in a module. A goal from the command line runs in every module, an execution from a POM
+     * only in the modules that have it.
+     */
     private boolean runsIn(MavenProject module) {
         Plugin plugin = module.getPlugin(execution.getPlugin().getKey());
         return execution.getSource() == MojoExecution.Source.CLI

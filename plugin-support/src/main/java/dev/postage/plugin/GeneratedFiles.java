@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The kinds of file that Postage leaves in a build's folders. Users may keep their own there, so a name is no proof. */
+/**
+ * The kinds of file that Postage leaves in a build's folders. Users may keep their own there, so a name is not proof.
+ */
 public enum GeneratedFiles {
     /** A counts file, which may be half written. */
     COUNTS(".*\\.counts(\\.\\d+\\.part)?", "\\x8FPOSTAGE"),

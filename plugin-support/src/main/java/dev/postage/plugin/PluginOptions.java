@@ -36,7 +36,9 @@ public record PluginOptions(Path directory, Optional<Path> config, Optional<Stri
         return baselineFolder().resolve(baselineName() + ".txt");
     }
 
-    /** A baseline that the user named is always used, so that a missing one stops the check. */
+    /**
+     * Whether a baseline is used. A baseline that the user named is always used, so that a missing one stops the check.
+     */
     boolean usesBaseline() {
         return baseline.isPresent() || hasFile(baselineFolder(), ".txt");
     }

@@ -22,7 +22,9 @@ public record SuiteOptions(
         return baseline.orElse("main");
     }
 
-    /** A baseline that the user named is always used, so that a missing one fails the check. */
+    /**
+     * Whether a baseline is used. A baseline that the user named is always used, so that a missing one fails the check.
+     */
     boolean usesBaseline() {
         return baseline.isPresent() || PluginOptions.hasFile(directory.resolve("baselines"), ".tests");
     }

@@ -71,7 +71,10 @@ final class GrowingClassCache implements InstrumentedClassCache {
         }
     }
 
-    /** The folder may hold the user's own files. The last byte of the magic number differs between versions. */
+    /**
+     * Whether a file starts like a class cache. The folder may hold the user's own files. The last byte of the magic
+     * number differs between versions.
+     */
     private static boolean isClassCache(File file) {
         try (FileInputStream in = new FileInputStream(file)) {
             for (int shift = Long.SIZE - Byte.SIZE; shift > 0; shift -= Byte.SIZE) {

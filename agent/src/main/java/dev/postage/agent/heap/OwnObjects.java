@@ -150,7 +150,10 @@ final class OwnObjects {
         return fields;
     }
 
-    /** The agent refers to the program's objects through fields of type {@code Object}. */
+    /**
+     * Whether the walk follows a field. The agent refers to the program's objects through fields of type
+     * {@code Object}.
+     */
     private static boolean isFollowed(Field field) {
         return !field.getType().isPrimitive() && !(field.getType() == Object.class && isOwn(field.getDeclaringClass()));
     }

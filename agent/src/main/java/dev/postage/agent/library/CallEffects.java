@@ -87,7 +87,10 @@ public final class CallEffects {
                 || (owner.startsWith("java/") && (name.endsWith("Value") || PLUMBING.contains(" " + name + " ")));
     }
 
-    /** Only whole words of the name count, so that {@code startsWith} is no {@code start}. */
+    /**
+     * Whether a name starts with one of the words. Only whole words of the name count, so that {@code startsWith} does
+     * not match {@code start}.
+     */
     private static boolean startsWithAny(String name, String words) {
         for (int end = 1; end <= name.length(); end++) {
             if ((end == name.length() || name.charAt(end) < 'a')

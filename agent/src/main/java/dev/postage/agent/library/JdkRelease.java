@@ -7,7 +7,10 @@ public final class JdkRelease {
 
     private JdkRelease() {}
 
-    /** Not from {@code Runtime.version()}, whose first call is part of the cost of a program. */
+    /**
+     * The running JDK's release. It is not taken from {@code Runtime.version()}, whose first call is part of the cost
+     * of a program.
+     */
     public static int running() {
         return Integer.parseInt(System.getProperty("java.specification.version"));
     }

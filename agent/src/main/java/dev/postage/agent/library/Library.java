@@ -59,7 +59,7 @@ interface Library {
         return List.of();
     }
 
-    /** Class loaders that read file times in the program's own jar, which is no contact with the outside world. */
+    /** Class loaders that read file times in the program's own jar, which is not a contact with the outside world. */
     default List<ClassPattern> jarLoaderClasses() {
         return List.of();
     }

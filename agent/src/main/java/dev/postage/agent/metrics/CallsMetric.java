@@ -71,7 +71,7 @@ final class CallsMetric implements ExtraMetric {
         return Optional.of(new CallsEmitter(metric, named, outline, index));
     }
 
-    /** Saves parsing most class files. */
+    /** Whether a class file contains the method's name. This check saves parsing most class files. */
     private boolean mentionsMethod(byte[] classFile) {
         for (int start = 0; start + asciiPrefix.length <= classFile.length; start++) {
             int matched = 0;

@@ -23,7 +23,10 @@ final class ClassFileFinder {
         }
     }
 
-    /** Up to JDK 21 every generated accessor has a loader of its own, which holds no class files. */
+    /**
+     * Whether a loader is one of reflection's. Up to JDK 21 every generated accessor has a loader of its own, which
+     * holds no class files.
+     */
     private static boolean isReflectionLoader(ClassLoader loader) {
         return loader.getClass().getName().startsWith("jdk.internal.reflect.");
     }

@@ -16,7 +16,10 @@ final class ImplementationMatcher extends PostageCallMatcher {
         this.index = index;
     }
 
-    /** Not done by the metric itself: that class is verified while the options are parsed, before the boot classes exist. */
+    /**
+     * Registers this matcher. The metric cannot do so itself, because its class is verified while the options are
+     * parsed, before the boot classes exist.
+     */
     void register(int metric) {
         PostageMethodCalls.register(metric, this);
     }

@@ -98,7 +98,10 @@ record Noise(Recorded lower, Recorded higher, Measure measure) {
         return higher.lowest(measure).difference() - expected <= noise && !isCertain();
     }
 
-    /** If a client sends without waiting for each answer, its round trips can be anything up to its writes. */
+    /**
+     * Whether the measure is the round trips of a pipelining client. If a client sends without waiting for each answer,
+     * its round trips can be anything up to its writes.
+     */
     private boolean isPipelined() {
         return measure.id().type() == MetricType.SOCKET_ROUND_TRIPS && spreads() > 0;
     }

@@ -30,7 +30,10 @@ public record SavedTestData(SavedSuite saved) {
                 && (hasOtherRuns(test) || hasOtherSources(test, suite) || isRepaired(test));
     }
 
-    /** A container may compute each of its tests from a file. */
+    /**
+     * Whether a container declares tests that the baseline lacks. A container may compute each of its tests from a
+     * file.
+     */
     private boolean declaresNewTests(TestCost container, SuiteCost suite) {
         return container.isContainer()
                 && suite.tests().stream()
@@ -67,7 +70,10 @@ public record SavedTestData(SavedSuite saved) {
         return digestOf(test).startsWith(PARTIAL) && hasOtherSources(test, suite);
     }
 
-    /** The same runs may be spread over more JVMs, or be repeated in each. */
+    /**
+     * Whether a test ran a different number of times than in the baseline. The same runs may be spread over more JVMs,
+     * or be repeated in each.
+     */
     private boolean hasOtherRuns(TestCost test) {
         long jvms = runs(test, Phase.COLD);
         long before = jvms + runs(test, Phase.STEADY);

@@ -56,7 +56,10 @@ public final class SuiteLimits {
         return strict(refinements, metrics);
     }
 
-    /** A listener's row leaves out the framework, so all its messages may well allocate the same. */
+    /**
+     * Whether a row is a listener whose later runs all allocate the same number of objects. A listener's row leaves out
+     * the framework, so all its messages may well allocate the same.
+     */
     private static boolean isExactListener(TestCost test) {
         return !test.method().className().isEmpty()
                 && test.later()

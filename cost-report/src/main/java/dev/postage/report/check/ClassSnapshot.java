@@ -115,7 +115,8 @@ final class ClassSnapshot {
     }
 
     /**
-     * The top-level classes that are new or have other content. A compiler deletes files first, so that is no change.
+     * The top-level classes that are new or have other content. A compiler deletes files first, so that is not a
+     * change.
      */
     Set<String> changedSince(ClassSnapshot earlier) {
         Set<String> classes = new TreeSet<>();

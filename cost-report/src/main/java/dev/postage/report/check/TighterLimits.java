@@ -41,7 +41,10 @@ final class TighterLimits {
         return lines;
     }
 
-    /** A limit that several endpoints or benchmarks share must still suit the others. */
+    /**
+     * Whether a limit applies only to this scenario. A limit that several endpoints or benchmarks share must still suit
+     * the others.
+     */
     private static boolean isOnlyFor(Judged judged, Limit limit, List<Judged> results) {
         return results.stream()
                 .filter(other -> !other.scenario().equals(judged.scenario()))

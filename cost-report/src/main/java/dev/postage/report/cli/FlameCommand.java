@@ -166,7 +166,10 @@ final class FlameCommand extends LaunchingCommand {
         return ExitCode.WITHIN_LIMITS.code();
     }
 
-    /** A scenario may share its name with a script, but hardly with a file that has an extension. */
+    /**
+     * Whether the only argument names a file. A scenario may share its name with a script, but hardly with a file that
+     * has an extension.
+     */
     private boolean namesFile() {
         List<String> names = PositionalArguments.of(spec.commandLine(), words).names();
         return words.size() == 1

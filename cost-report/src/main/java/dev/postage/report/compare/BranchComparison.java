@@ -31,7 +31,7 @@ import java.util.Optional;
  * Compares a working tree with its base, from choosing that commit to settling the exit code.
  *
  * @param meter measures scenarios and benchmarks, in a session whose working directory is in the user's repository
- * @param outputs the files that the command writes, which are no part of the user's change
+ * @param outputs the files that the command writes, which are not part of the user's change
  */
 record BranchComparison(SideMeter meter, CommitOptions options, List<Path> outputs) {
 

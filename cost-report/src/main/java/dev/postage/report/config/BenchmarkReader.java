@@ -16,7 +16,10 @@ record BenchmarkReader(ProgramReader programs) {
     /** {@code follow} is ignored, but stored files may have it. */
     private static final Set<String> KEYS = ScenarioReader.keysWith("follow", "threads", "clock", "expect", CASES);
 
-    /** A misspelt {@code main} or {@code jar} is left to the reader of ordinary scenarios, which explains it. */
+    /**
+     * Whether a scenario starts JMH. A misspelt {@code main} or {@code jar} is left to the reader of ordinary
+     * scenarios, which explains it.
+     */
     boolean startsJmh(YamlMapping section) {
         try {
             return !ServiceEntryReader.isService(section) && BenchmarkSuite.isStartedBy(programs.program(section));

@@ -55,7 +55,7 @@ record ServiceEntryReader(ProgramReader programs) {
         }
     }
 
-    /** Unlike other values, it may have several lines. */
+    /** Reads a script, which unlike other values may have several lines. */
     private static String script(YamlNode node) throws ConfigurationException {
         return node instanceof YamlNode.Text script ? script.text() : YamlMapping.text(node);
     }

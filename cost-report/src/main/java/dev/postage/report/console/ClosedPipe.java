@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Pipe;
 import java.util.Objects;
 
-/** Notices that the reader of a stream has left, as {@code head} does, which is no failure. Thread-safe. */
+/** Notices that the reader of a stream has left, as {@code head} does, which is not a failure. Thread-safe. */
 public final class ClosedPipe {
     private volatile boolean seen;
 

@@ -37,7 +37,10 @@ public final class SummaryLine {
         pending = Optional.empty();
     }
 
-    /** The JVM has no query for this, but refuses changes to its shutdown hooks once it runs them. */
+    /**
+     * Whether the JVM is shutting down. The JVM has no query for this, but refuses changes to its shutdown hooks once
+     * it runs them.
+     */
     private static boolean isShuttingDown() {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread());

@@ -9,9 +9,11 @@ import java.util.NavigableMap;
 import java.util.stream.Stream;
 
 /**
- * The real time that messages spent waiting for peers. It depends on the machine and its load, so it is no part of {@link Figures}.
+ * The real time that messages spent waiting for peers. It depends on the machine and its load, so it is not part of
+ * {@link Figures}.
  *
- * @param samples microseconds with their items, one for each measured segment of a run, scaled to {@code messages}; at least one
+ * @param samples microseconds with their items, one for each measured segment of a run, scaled to {@code messages}; at
+ *     least one
  * @param messages as many as the steady cost covers
  */
 public record BlockedTime(List<Counts> samples, long messages) {

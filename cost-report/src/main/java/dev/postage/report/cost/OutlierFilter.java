@@ -28,7 +28,10 @@ public final class OutlierFilter {
         return runs.without(disturbed).filter(OutlierFilter::isControlled).filter(OutlierFilter::agreed);
     }
 
-    /** With a delivery point, the first deliveries of the larger runs serve as the control for the smaller run. */
+    /**
+     * Whether the runs have enough control runs. With a delivery point, the first deliveries of the larger runs serve
+     * as the control for the smaller run.
+     */
     private static boolean isControlled(RunSet runs) {
         return runs.largest().size() > 1
                 && (runs.upper().window().isPresent()

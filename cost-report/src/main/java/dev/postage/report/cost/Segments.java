@@ -77,7 +77,7 @@ public final class Segments {
         return Arrays.stream(deliveries).allMatch(delivery -> run.beginnings().containsKey(delivery));
     }
 
-    /** Without its last delivery, after which there is no mark. */
+    /** The work in the second quarter, without its last delivery, after which there is no mark. */
     private Tally secondQuarter() {
         return between(quarter, beforeHalf);
     }

@@ -25,7 +25,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  * @param text its bytes, read as ISO 8859-1
  */
 public record ResourceFile(String name, String text) {
-    /** As in {@code persistence.xml}, {@code hibernate.cfg.xml} and Spring's bean definitions. */
+    /**
+     * Matches a setting in XML, as in {@code persistence.xml}, {@code hibernate.cfg.xml} and Spring's bean definitions.
+     */
     private static final Pattern XML_SETTING = Pattern.compile(
             "<(?:property|prop|entry)"
                     + "(?=[^>]*\\s(?:name|key)\\s*=\\s*[\"']([^\"']*))(?:(?=[^>]*\\svalue\\s*=\\s*[\"']([^\"']*)))?[^>]*>([^<]*)");

@@ -47,7 +47,7 @@ final class Addresses {
     }
 
     /**
-     * The parts of an address that could be secrets; empty if the value is no address.
+     * The parts of an address that could be secrets; empty if the value is not an address.
      *
      * @param name empty if the value has none
      */

@@ -37,7 +37,7 @@ public record BenchmarkCase(ScenarioPlan plan) {
 
     private static final String AS_REQUESTED = "requested";
 
-    /** Empty if the scenario is no benchmark. */
+    /** Empty if the scenario is not a benchmark. */
     public static Optional<BenchmarkCase> of(ScenarioPlan plan) {
         return plan.program().words().contains(MAIN_CLASS) ? Optional.of(new BenchmarkCase(plan)) : Optional.empty();
     }

@@ -74,7 +74,10 @@ public final class CommandSecrets {
                 .map(setting -> setting.group(2));
     }
 
-    /** An API key often takes the place of the user, and the password stays empty. */
+    /**
+     * Whether a value is a literal rather than a variable. An API key often takes the place of the user, and the
+     * password stays empty.
+     */
     private static boolean isWrittenOut(String value) {
         return !value.endsWith("\0") && !value.endsWith("\0:") && !value.equals("$");
     }

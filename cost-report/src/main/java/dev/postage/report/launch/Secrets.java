@@ -32,7 +32,7 @@ public final class Secrets {
     /** A program may print just one part of a URL or of a list of settings. */
     private static final Pattern SETTING = Pattern.compile("(?<![\\w.-])([\\w.-]++)=([^\\s,;&]+)");
 
-    /** As in a properties, YAML or JSON file, or among options. */
+    /** Matches an assignment, as in a properties, YAML or JSON file, or among options. */
     private static final Pattern ASSIGNMENT = Pattern.compile(
             "(?<![\\w.-])(?=([\\w.-]++)[\"']?[ \\t]*+[=:][ \\t]*+(?:[\"']([^\"'\\n]++)|([^\\s\"']++)))");
 

@@ -56,8 +56,9 @@ public record StartScript(ChildJvm jvm, ScenarioLauncher launcher, PrintStream c
     }
 
     /**
-     * The same scenario with the arguments, variables and directory of the JVM that its script starts. Unchanged if it is no service
-     * with a script. All runs use the port that the script was given, which it may have written to a file.
+     * The same scenario with the arguments, variables and directory of the JVM that its script starts. Unchanged if it
+     * is not a service with a script. All runs use the port that the script was given, which it may have written to a
+     * file.
      *
      * @throws LaunchException if the script fails, or does not start a JVM that can be measured
      */

@@ -75,7 +75,7 @@ public record PlannedScenario(
         return cost.serviceRow().filter(row -> row.service().equals(scenario.name()) && !row.isTotal());
     }
 
-    /** A limit for all endpoints is not meant for the background. */
+    /** Whether a limit applies to a row of a service. A limit for all endpoints is not meant for the background. */
     private static boolean isMeantFor(ScopedLimit limit, ServiceRow row) {
         Glob pattern = limit.scenarios();
         return pattern.matches(row.name())

@@ -43,7 +43,10 @@ record RunnerFactory(EngineResources resources, Setting setting, Cleanup.Held<Cl
         return workers;
     }
 
-    /** A JVM that starts ahead of its turn needs a processor of its own, and some memory. */
+    /**
+     * Whether JVMs may be started in advance. A JVM that starts ahead of its turn needs a processor of its own, and
+     * some memory.
+     */
     private static boolean hasSpareCapacity(int workers) {
         Runtime runtime = Runtime.getRuntime();
         return runtime.availableProcessors() >= 2 * workers && runtime.maxMemory() >= workers * MIN_HEAP_LIMIT_BYTES;

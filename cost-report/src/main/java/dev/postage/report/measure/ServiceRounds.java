@@ -72,7 +72,7 @@ record ServiceRounds(RunnerFactory runners, ScenarioPlan plan, Listener listener
     }
 
     /**
-     * Warns of each delivery point that has not been called. It is no error beside other rows, because a method may
+     * Warns of each delivery point that has not been called. It is not an error beside other rows, because a method may
      * exist in only one of two releases, and its work still counts in those rows.
      */
     void warnOfUncalledDeliveries(ServiceSnapshot last) {

@@ -227,7 +227,7 @@ public record HotMethod(
         return new HotMethod(method, both(costs, other.costs), reach.plus(other.reach), Optional.empty()).abridged();
     }
 
-    /** Such as {@code Decoder.decode}. */
+    /** The method's short name, such as {@code Decoder.decode}. */
     public String name() {
         return SourceNames.withoutPackage(method.className()) + "." + method.name();
     }

@@ -77,7 +77,10 @@ public record ShardResult(
      * @param trees a digest of the files of both; results of earlier releases do not have it
      */
     public record Commits(String base, String commit, Optional<String> trees) {
-        /** A build server may make a merge commit for each job, so the hashes of the commits can differ. */
+        /**
+         * Whether two shards compared the same files. A build server may make a merge commit for each job, so the
+         * hashes of the commits can differ.
+         */
         public boolean hasFilesOf(Commits other) {
             return (trees.isPresent() && trees.equals(other.trees))
                     || (base.equals(other.base) && commit.equals(other.commit));

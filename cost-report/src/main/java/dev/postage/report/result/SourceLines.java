@@ -28,12 +28,13 @@ import java.util.stream.Stream;
 /**
  * The cost of a scenario by the code that asked for it. All counts are totals over the messages of the steady cost.
  *
- * @param culprits the lines behind a broken limit
+ * @param culprits the lines responsible for a broken limit
  * @param costliest the lines that cost most in each metric, and those that pay for waste
  * @param ownersByCaller the cost by owner, with the work of the JDK charged to its callers
  * @param missing why there are no lines, now or in the baseline
  * @param leaks what holds the retained memory; empty unless a limit on it is broken
- * @param startup the lines behind a cold start that has a notice, or that broke a limit along with the steady cost
+ * @param startup the lines responsible for a cold start that has a notice, or that broke a limit along with the steady
+ *     cost
  * @param advice the work that could be avoided, most expensive first
  * @param methods all lines of the methods that matter, the most important method first
  * @param gain after a notable gain, the lines that have changed most, with their changes

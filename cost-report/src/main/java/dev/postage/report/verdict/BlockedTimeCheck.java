@@ -78,7 +78,10 @@ public record BlockedTimeCheck(List<Limit> limits, BlockedTime before, BlockedTi
         return ChanceGrowth.waived(new Judge(baseline, given).judge(cost, own));
     }
 
-    /** If sockets could not be followed, the {@link Judge} reports that the metric is missing. */
+    /**
+     * Whether this class checks a limit. If sockets could not be followed, the {@link Judge} reports that the metric is
+     * missing.
+     */
     private static boolean covers(Limit limit, Cost cost) {
         return limit.metric().type().isMeasured()
                 && limit.measure().phase() == Phase.STEADY

@@ -26,7 +26,10 @@ public final class ComplexityLimits {
                 && curve(cost.scaling(), limit.metric()).isEmpty();
     }
 
-    /** Only a service's endpoints have classes, so a pattern that matches every endpoint does not limit those of its other rows. */
+    /**
+     * Whether a limit on the class is meant for a service's endpoints, and not for this row. Only a service's endpoints
+     * have classes, so a pattern that matches every endpoint does not limit those of its other rows.
+     */
     static boolean isMeantForEndpoints(ScopedLimit scoped, Cost cost) {
         return scoped.limit().complexity().isPresent()
                 && cost.serviceRow()

@@ -7,7 +7,7 @@ import dev.postage.report.runs.LineCost;
 import java.util.List;
 
 /**
- * The source lines behind a broken limit.
+ * The source lines responsible for a broken limit.
  *
  * @param lines at most five, the most likely cause first
  * @param compared whether their counts are growth since the baseline; otherwise they are whole costs
@@ -45,7 +45,7 @@ public record Culprits(List<LineCost> lines, boolean compared, boolean incomplet
                 : atStartup(judged, brokenAtStartup(judged));
     }
 
-    /** The lines behind these metrics of the cold start; {@link #NONE} if they were not measured. */
+    /** The lines responsible for these metrics of the cold start; {@link #NONE} if they were not measured. */
     public static Culprits atStartup(Judged judged, List<MetricId> metrics) {
         return metrics.isEmpty() ? NONE : new CulpritSearch(judged, metrics).inColdStart();
     }

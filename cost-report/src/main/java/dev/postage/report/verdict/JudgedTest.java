@@ -186,8 +186,8 @@ public record JudgedTest(
     }
 
     /**
-     * Limits on {@code cold.} numbers are about one-time work too. If an entry does not know its own, its total is the
-     * most that the test can have cost.
+     * Whether a measure excludes one-time work. Limits on {@code cold.} numbers are about one-time work too. If an
+     * entry does not know its own, its total is the most that the test can have cost.
      */
     boolean leavesOutOneTime(Measure measure) {
         return measure.phase() == Phase.STEADY

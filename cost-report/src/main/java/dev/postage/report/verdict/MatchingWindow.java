@@ -26,7 +26,10 @@ final class MatchingWindow {
                 .movement().all().stream().anyMatch(metric -> !metric.type().isBuiltIn());
     }
 
-    /** A baseline does not name its window, but it only has a spread if its JVMs differed. */
+    /**
+     * Whether the baseline was recorded over the other window. A baseline does not name its window, but it only has a
+     * spread if its JVMs differed.
+     */
     private static boolean isRecordedOver(Cost other, Cost cost, Recorded baseline) {
         boolean differed = baseline.spread().jvms() > 1 && !baseline.declaredToVary();
         if (other.exactness().comparison().middle().isPresent()) {

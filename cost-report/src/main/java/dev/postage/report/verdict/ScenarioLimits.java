@@ -102,7 +102,10 @@ record ScenarioLimits(
                 .toList();
     }
 
-    /** Without their spread on both sides, numbers that vary would break the default limits by chance. */
+    /**
+     * Whether the default limits apply. Without their spread on both sides, numbers that vary would break the default
+     * limits by chance.
+     */
     private static boolean takesDefaults(Cost cost, Baseline baseline) {
         return cost.scenario().expectation() != Expectation.VARIES
                 || (baseline.entry().filter(Recorded::declaredToVary).isPresent()

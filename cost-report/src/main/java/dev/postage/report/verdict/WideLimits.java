@@ -180,7 +180,7 @@ public final class WideLimits {
         return percent < (Severity.added(check).doubleValue() < 1 ? NOTABLE_FRACTION_PERCENT : NOTABLE_PERCENT);
     }
 
-    /** A cache or an index is no regression if it saves an instruction for each byte that it adds. */
+    /** A cache or an index is not a regression if it saves an instruction for each byte that it adds. */
     private static boolean buysSpeed(JudgedTest test, LimitCheck check, ToLongFunction<JudgedTest> mainSaving) {
         MetricId metric = check.metric();
         return check.breaksDefault()
@@ -189,7 +189,7 @@ public final class WideLimits {
                 && mainSaving.applyAsLong(test) > Math.max(0, growth(test, Metric.BYTES));
     }
 
-    /** A byte is weighed as one instruction, so replacing a loop with {@code indexOf} is no regression. */
+    /** A byte is weighed as one instruction, so replacing a loop with {@code indexOf} is not a regression. */
     private static boolean isOutweighed(JudgedTest test, LimitCheck check) {
         MetricId metric = check.metric();
         if (!check.breaksDefault() || metric.type() != MetricType.BYTES_PROCESSED) {

@@ -76,7 +76,10 @@ record Instance(Path path) {
         return Files.exists(path) ? Optional.of(file().read()).filter(this::isCurrent) : Optional.empty();
     }
 
-    /** A restarted JVM does not replace the file of its predecessor until it has handled a request. */
+    /**
+     * Whether the counts are from the current JVM. A restarted JVM does not replace the file of its predecessor until
+     * it has handled a request.
+     */
     boolean isCurrent(RawCounts counts) {
         long startMs = owner().map(Owner::startMs).orElse(0L);
         return counts.service().filter(service -> service.untilMs() >= startMs).isPresent();

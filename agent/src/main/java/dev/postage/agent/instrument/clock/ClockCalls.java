@@ -103,7 +103,10 @@ public abstract class ClockCalls {
             }
         }
 
-        /** Each operating system has its own classes in this package. Those for files have a {@code read0} too. */
+        /**
+         * Whether a class may wait for sockets. Each operating system has its own classes in {@code sun.nio.ch}. Those
+         * for files have a {@code read0} too.
+         */
         private static boolean mayWaitForSockets(String owner) {
             return owner.startsWith("sun/nio/ch/")
                     && (!owner.contains("Dispatcher") || owner.endsWith("/SocketDispatcher"));
@@ -174,7 +177,7 @@ public abstract class ClockCalls {
 
         /**
          * Reports the start of a wait with its timeout, which is among the last two arguments. Returns false if it is
-         * no wait.
+         * not a wait.
          */
         private static boolean waits(MethodVisitor mv, String kind) {
             switch (kind) {

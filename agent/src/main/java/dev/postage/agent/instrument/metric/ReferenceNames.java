@@ -30,7 +30,7 @@ public final class ReferenceNames {
         variables[0] = owner.isEmpty() ? null : new Source(owner, "this", "");
     }
 
-    /** Such as {@code Registry.meters}; empty if it is unknown. */
+    /** The name of the reference on top of the stack, such as {@code Registry.meters}; empty if it is unknown. */
     String top() {
         return name(top);
     }

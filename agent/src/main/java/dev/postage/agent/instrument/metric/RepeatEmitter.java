@@ -65,7 +65,10 @@ public final class RepeatEmitter implements MetricEmitter {
         this.method = numbers.of(plan.name() + plan.descriptor());
     }
 
-    /** Without a meter, nothing would report that a constructor's call of {@code super} has thrown. */
+    /**
+     * Whether the method reports its entry. Without a meter, nothing would report that a constructor's call of
+     * {@code super} has thrown.
+     */
     private boolean reportsEntry() {
         return watchesCalls
                 && (plan.facts().calls > 0 || !plan.facts().singlePath())

@@ -136,7 +136,10 @@ public final class MethodCallbacks {
         }
     }
 
-    /** No handler could end a set-up that began before that call. */
+    /**
+     * Whether this is a set-up that begins only after its call of {@code super}. No handler could end one that began
+     * before that call.
+     */
     private boolean beginsAfterSuperCall() {
         return setUp && plan.constructor();
     }
@@ -269,7 +272,9 @@ public final class MethodCallbacks {
         return delivery || test || generatedTest;
     }
 
-    /** A constructor may not pass on what it has not initialised. */
+    /**
+     * Whether the method has no receiver to pass on: it is static, or a constructor, whose object may be uninitialised.
+     */
     private boolean isObjectless() {
         return (access & Opcodes.ACC_STATIC) != 0 || plan.constructor();
     }

@@ -37,7 +37,10 @@ public enum TaskHandover {
                 : kind;
     }
 
-    /** The JDK calls these to run a virtual thread that is ready, which is not a new task. Other callers are instrumented. */
+    /**
+     * Whether the JDK calls this pool method to run a virtual thread that is ready, which is not a new task. Other
+     * callers are instrumented.
+     */
     private static boolean schedulesVirtualThreads(MethodPlan poolMethod) {
         return poolMethod.name().equals("lazySubmit")
                 || (poolMethod.name().equals("execute")

@@ -92,7 +92,10 @@ public final class Callers {
         return false;
     }
 
-    /** Spring's own consumers have hooks, so what it calls back on the program's thread is an event or a bean. */
+    /**
+     * Whether a class may dispatch messages to handlers. Spring's own consumers have hooks, so what it calls back on
+     * the program's thread is an event or a bean.
+     */
     static boolean mayDispatch(String className) {
         return !JDK.contains(className) && !className.startsWith("org/springframework/");
     }

@@ -96,7 +96,7 @@ public final class OwnCode {
         return classes.contains(written) && !isForeign(written);
     }
 
-    /** Whether the class with this internal name was generated or relocated, and so is no own code in any package. */
+    /** Whether the class with this internal name was generated or relocated, and so is not own code in any package. */
     public static boolean isForeign(String className) {
         for (String part : FOREIGN) {
             if (className.contains(part)) {

@@ -15,7 +15,7 @@ public final class Hooks {
 
     private final boolean withListeners;
 
-    /** @param withListeners whether listeners need a hook, because they are no delivery points in this JVM */
+    /** @param withListeners whether listeners need a hook, because they are not delivery points in this JVM */
     public Hooks(boolean withListeners, LibraryCheck check) {
         this.withListeners = withListeners;
         List<Hook> all = new ArrayList<>();

@@ -130,7 +130,10 @@ final class NettyHttp implements Framework {
             }
         }
 
-        /** A read may also have found the end of the stream, or a part of the next request's headers. Older versions cannot tell. */
+        /**
+         * Whether the last read has decoded anything. A read may also have found the end of the stream, or a part of
+         * the next request's headers. Older versions cannot tell.
+         */
         private static boolean hasDecoded(Object decoder) {
             return !Members.hasField(decoder, "firedChannelRead")
                     || (Boolean) Members.field(decoder, "firedChannelRead");

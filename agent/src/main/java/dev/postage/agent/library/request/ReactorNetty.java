@@ -36,7 +36,9 @@ final class ReactorNetty implements Framework {
                 Callback.runs("reactor/netty/http/client/HttpClientOperations", "onInboundNext", "onInboundClose"));
     }
 
-    /** The operations of clients and WebSockets inherit the same methods. */
+    /**
+     * Whether a call is on a server's operations. The operations of clients and WebSockets inherit the same methods.
+     */
     private static boolean isServer(Call call) {
         return call.self().getClass().getName().endsWith(SERVER_NAME);
     }

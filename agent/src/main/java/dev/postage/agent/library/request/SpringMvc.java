@@ -56,7 +56,7 @@ final class SpringMvc implements Framework {
             }
         }
 
-        /** The unit tests of filters use the same class. */
+        /** Whether a filter chain belongs to MockMvc. The unit tests of filters use the same class. */
         private static boolean belongsToMockMvc(Object chain) {
             List<?> filters = (List<?>) Members.field(chain, "filters");
             Object servlet =

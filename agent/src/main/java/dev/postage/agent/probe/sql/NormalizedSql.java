@@ -88,7 +88,7 @@ final class NormalizedSql {
         group.previous = -1;
     }
 
-    /** A clause follows that is no list of values. */
+    /** A clause follows that is not a list of values. */
     void endList() {
         dropRepeatedElement();
         group.holdsValues = false;

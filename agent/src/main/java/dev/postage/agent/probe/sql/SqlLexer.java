@@ -160,7 +160,7 @@ final class SqlLexer {
         unterminated = true;
     }
 
-    /** Also takes hexadecimal and binary numbers, suffixes and underscores. */
+    /** Skips a number, including hexadecimal and binary numbers, suffixes and underscores. */
     private void skipNumber() {
         while (isNamePart(at(end))
                 || at(end) == '.'

@@ -128,7 +128,7 @@ public final class SqlNormalizer {
         previousRoles = 0;
     }
 
-    /** The sign belongs to the value. */
+    /** Whether a character is the sign of a number, and so part of the value. */
     private boolean isSign(char c) {
         char next = lexer.at(lexer.end);
         return (c == '-' || c == '+')

@@ -71,7 +71,10 @@ public final class SqlProbe implements Probe {
         return "";
     }
 
-    /** Frameworks load the classes of whatever is on the class path, but only using a class initialises it. */
+    /**
+     * Whether a loaded class of this type has been initialised. Frameworks load the classes of whatever is on the class
+     * path, but only using a class initialises it.
+     */
     private static boolean mayHaveInstances(Class<?> type, Class<?>[] loadedClasses) {
         for (Class<?> loaded : loadedClasses) {
             if (type.isAssignableFrom(loaded)

@@ -41,7 +41,10 @@ public final class HandoffProbe implements Probe {
                 : Optional.of(new HandoffEmitter(type.name(), implementsExecutor(type) || isQueueWorker(type)));
     }
 
-    /** A shrinker may have renamed the field that leads to its executor. */
+    /**
+     * Whether a class is the worker of a serial executor. A shrinker may have renamed the field that leads to its
+     * executor.
+     */
     private static boolean isQueueWorker(ProbedClass type) {
         return SerialExecutors.isQueueWorker(type.name())
                 && new DeclaredMethods(type.reader()).declaresField("this$0", "/SequentialExecutor;");

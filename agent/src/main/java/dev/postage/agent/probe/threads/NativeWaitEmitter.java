@@ -24,7 +24,10 @@ class NativeWaitEmitter implements MetricEmitter {
         }
     }
 
-    /** The owner says nothing, because a subclass of {@code Thread} calls {@code sleep} by its own name. */
+    /**
+     * Whether a call may be to {@code sleep} or {@code wait}. The owner says nothing, because a subclass of
+     * {@code Thread} calls {@code sleep} by its own name.
+     */
     private static boolean mayWait(Call call) {
         return call.name().equals(call.opcode() == Opcodes.INVOKESTATIC ? "sleep" : "wait")
                 && call.descriptor().equals("(J)V");

@@ -117,7 +117,10 @@ final class SharedLockEmitter implements MetricEmitter {
                 || new WaitFinder(code.name() + code.descriptor()).findsWaitIn(reader);
     }
 
-    /** The owner may be any subtype or interface of a lock, so the receiver is checked at run time. */
+    /**
+     * Whether a method with this signature acquires a lock. The owner may be any subtype or interface of a lock, so the
+     * receiver is checked at run time.
+     */
     static boolean acquires(String name, String descriptor) {
         return switch (name) {
             case "lock", "lockInterruptibly" -> descriptor.equals("()V");

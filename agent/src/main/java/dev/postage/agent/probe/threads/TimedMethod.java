@@ -60,7 +60,7 @@ final class TimedMethod {
                 || className.equals("java/lang/ref/ReferenceQueue");
     }
 
-    /** Describes a method of such a class; empty if it is no timed wait. */
+    /** Describes a method of such a class; empty if it is not a timed wait. */
     static Optional<TimedMethod> of(String className, String name, String descriptor) {
         Optional<TimedMethod> method = named(className, name, descriptor);
         return method.isPresent() && method.get().fits(Descriptors.shape(false, descriptor))

@@ -92,7 +92,10 @@ public final class CopyProbe implements Probe {
                     && (call.is("copyMemory0", "(LLJLJJ)V") || call.is("copySwapMemory0", "(LLJLJJJ)V"));
         }
 
-        /** Kotlin and old Java compilers name {@code Object} as the owner of an array's {@code clone}. */
+        /**
+         * Whether a call may clone an array. Kotlin and old Java compilers name {@code Object} as the owner of an
+         * array's {@code clone}.
+         */
         private static boolean mayCloneArray(Call call) {
             return call.opcode() == Opcodes.INVOKEVIRTUAL
                     && call.name().equals("clone")

@@ -70,7 +70,10 @@ final class LoadedNatives {
         }
     }
 
-    /** A private method can only be called within its nest, where the calls are always checked. */
+    /**
+     * Whether the calls of a native method can be counted. A private method can only be called within its nest, where
+     * the calls are always checked.
+     */
     private static boolean isCountable(String owner, Method method) {
         return method.isPrivate()
                 || JdkNatives.isAlwaysNative(owner, method.name(), method.descriptor())

@@ -195,7 +195,10 @@ final class NativeCallEmitter implements MetricEmitter {
                         || call.owner().equals(JdkNatives.UNSAFE));
     }
 
-    /** Since Java 11, the classes of one source file call each other's private methods directly. */
+    /**
+     * Whether a virtual call may go to a private method. Since Java 11, the classes of one source file call each
+     * other's private methods directly.
+     */
     private boolean mayBePrivate(Call call) {
         return version >= Opcodes.V11
                 && call.opcode() == Opcodes.INVOKEVIRTUAL

@@ -48,7 +48,10 @@ final class ReachableClasses {
         }
     }
 
-    /** Libraries look for implementations of their own types, and for generated ones of the project's. */
+    /**
+     * Whether a library may discover and use a class. Libraries look for implementations of their own types, and for
+     * generated ones of the project's.
+     */
     private boolean mayBePluggedIn(ProjectClass type) {
         return type.supertypes().stream()
                 .anyMatch(name -> classes.containsKey(name) ? reached.contains(name) : !name.startsWith("java."));

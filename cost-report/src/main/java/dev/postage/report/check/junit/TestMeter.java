@@ -94,7 +94,10 @@ public final class TestMeter implements TestCheck.Meter, Listener {
         }
     }
 
-    /** A request can run code that the test never refers to, and the same cost at one size does not show that the class is the same. */
+    /**
+     * Whether the test needs a JVM of its own. A request can run code that the test never refers to, and the same cost
+     * at one size does not show that the class is the same.
+     */
     private boolean needsOwnJvm() {
         return plan.rules().threads().namesRequests() || !plan.sizes().isEmpty();
     }

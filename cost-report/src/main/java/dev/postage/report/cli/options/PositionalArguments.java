@@ -40,7 +40,7 @@ public record PositionalArguments(List<String> names, Optional<List<String>> pro
     /**
      * The N of {@code SCENARIO [N]} or {@code [N] -- PROGRAM}.
      *
-     * @throws UsageException if it is no number, or if something follows it
+     * @throws UsageException if it is not a number, or if something follows it
      */
     public Optional<Long> messages() {
         int index = program.isPresent() ? 0 : 1;

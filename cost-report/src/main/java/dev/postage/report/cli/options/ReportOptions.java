@@ -150,7 +150,10 @@ public final class ReportOptions {
         return gate;
     }
 
-    /** Saving a baseline accepts today's costs, so it compares only if it is asked to. */
+    /**
+     * Whether the baseline is chosen automatically. Saving a baseline accepts today's costs, so it compares only if it
+     * is asked to.
+     */
     private boolean choosesBaseline() {
         return baseline.isOpen() && savedBaseline.isEmpty();
     }

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds what has changed in the code since a baseline. A class or library that only one side has is no change: a run of
- * other tests may not have loaded it, and code that is really new is reached through a method that has changed.
+ * Finds what has changed in the code since a baseline. A class or library that only one side has is not a change: a run
+ * of other tests may not have loaded it, and code that is really new is reached through a method that has changed.
  */
 public final class CodeDiff {
     /** The tokens of the calls that a for-each loop compiles to. A new call in the loop's body says more than these. */

@@ -42,7 +42,10 @@ public record MainResources(SortedMap<String, SortedSet<String>> digests, boolea
                 .toList();
     }
 
-    /** If only one side read a file that both have, then whatever decides to read it has changed instead. */
+    /**
+     * Whether a resource has changed. If only one side read a file that both have, then whatever decides to read it has
+     * changed instead.
+     */
     private boolean differs(String name, MainResources before, boolean whole) {
         if (isUnread(name) || before.isUnread(name)) {
             return false;

@@ -49,7 +49,7 @@ final class ClassDigester extends ClassVisitor {
     private List<MethodCode> result(boolean ofTests) {
         List<MethodCode> all = new ArrayList<>();
         methods.forEach(method -> all.add(method.result(source, ofTests)));
-        // moving a field is no change
+        // moving a field is not a change
         new TreeSet<>(fields.stream().map(Digest::hex).toList()).forEach(declaration::text);
         MethodKey key = new MethodKey(className, MethodCode.DECLARATION, "");
         all.add(MethodCode.withoutCode(key, new MethodCode.Source(source.ownFile(), ofTests), declaration));

@@ -44,7 +44,7 @@ public record ClassNames(Map<String, String> replacements) {
                 .replaceAll(type -> Matcher.quoteReplacement("L" + ofInternal(type.group(1))));
     }
 
-    /** Also replaces the strings that hold nothing but a class's full name. */
+    /** Renames the classes that a class refers to, also in strings that hold nothing but a class's full name. */
     public CompiledClass in(CompiledClass type) {
         return replacements.isEmpty() ? type : type.replacedBy(parse(type, ClassReader.SKIP_FRAMES));
     }

@@ -50,13 +50,19 @@ public final class ForwardingMethods implements Opcodes {
                 .anyMatch(it -> it.name.equals(key.name()) && it.desc.equals(key.descriptor()) && forwards(it));
     }
 
-    /** Lombok gives each builder a {@code toString} that starts like {@code Order.OrderBuilder(}. */
+    /**
+     * Whether a method is the generated {@code toString} of a builder. Lombok gives each builder a {@code toString}
+     * that starts like {@code Order.OrderBuilder(}.
+     */
     private static boolean describesBuilder(CompiledClass type, MethodKey method) {
         String name = type.name().substring(type.name().lastIndexOf('.') + 1).replace('$', '.');
         return method.name().equals("toString") && name.endsWith("Builder") && type.mentions(name + "(");
     }
 
-    /** A method that returns a constant, or does nothing, has no value to pass on. */
+    /**
+     * Whether a method only passes values on. A method that returns a constant, or does nothing, has no value to pass
+     * on.
+     */
     private boolean forwards(MethodNode method) {
         AbstractInsnNode[] code = method.instructions.toArray();
         return Stream.of(code).anyMatch(it -> it instanceof VarInsnNode || it instanceof MethodInsnNode)

@@ -35,7 +35,10 @@ public final class GeneratedMethods {
                 .collect(Collectors.toSet());
     }
 
-    /** AspectJ's closures and its table of join points, which change whenever a line moves or a method is added. */
+    /**
+     * Whether a method is part of AspectJ's closures or builds its table of join points. Both change whenever a line
+     * moves or a method is added.
+     */
     public static boolean isAspectGlue(String className, String method) {
         return className.contains("$AjcClosure") || method.equals("ajc$preClinit");
     }

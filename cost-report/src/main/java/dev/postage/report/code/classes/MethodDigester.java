@@ -193,7 +193,7 @@ public final class MethodDigester extends MethodVisitor {
     @Override
     public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
         call(Opcodes.INVOKEDYNAMIC, new Digest().name(name).name(descriptor).name(bootstrap.getName()));
-        // the text of a string concatenation is among these, and rewording it is no new call
+        // the text of a string concatenation is among these, and rewording it is not a new call
         lines.get(line).digest().name(Arrays.toString(arguments));
         whole.name(Arrays.toString(arguments));
     }

@@ -105,7 +105,7 @@ public final class SourceMatcher {
         return SourceVersion.of(text.get().digest());
     }
 
-    /** As in {@code java App.java}. */
+    /** Whether a source file is launched directly, as in {@code java App.java}. */
     private boolean isLaunched(Path file) {
         Optional<Path> main = classPath.java().mainClass().map(classPath.directory()::resolve);
         return main.isPresent() && main.get().toAbsolutePath().normalize().equals(file);

@@ -216,7 +216,10 @@ public final class HotMethodFinder {
         return directive.declaration().map(HotDirective.Declaration::name).orElse("");
     }
 
-    /** Kotlin adds its module to the name of an internal function, and a hash if it takes a value class. */
+    /**
+     * Whether a compiled method has the name that was written. Kotlin adds its module to the name of an internal
+     * function, and a hash if it takes a value class.
+     */
     private static boolean hasName(String compiled, String written) {
         return compiled.equals(written)
                 || (compiled.matches(Pattern.quote(written) + "[$-].+")

@@ -40,7 +40,10 @@ record Guards(ValueFlow flow, AbstractInsnNode call, int start) {
         return local || empty || tested.stream().anyMatch(value -> isShared(value) && isAssignedAfter(jump, value));
     }
 
-    /** A field of any other object than {@code this} may be the item's. */
+    /**
+     * Whether a value is a static field or a field of {@code this}. A field of any other object than {@code this} may
+     * be the item's.
+     */
     private boolean isShared(AbstractInsnNode value) {
         return value.getOpcode() == Opcodes.GETSTATIC
                 || (value.getOpcode() == Opcodes.GETFIELD
@@ -54,7 +57,7 @@ record Guards(ValueFlow flow, AbstractInsnNode call, int start) {
                         && isSame(each, field));
     }
 
-    /** As in {@code i % 100 == 0}. */
+    /** Whether a condition tests a remainder, as in {@code i % 100 == 0}. */
     private boolean testsRemainder(AbstractInsnNode jump) {
         return flow.inputs(jump)
                 .filter(value -> value.getOpcode() == Opcodes.IREM)
@@ -63,7 +66,10 @@ record Guards(ValueFlow flow, AbstractInsnNode call, int start) {
                 .anyMatch(value -> value.getOpcode() == Opcodes.IINC || Loops.calls(value, "java/util/.*", "size"));
     }
 
-    /** A batch is filled before the condition, and then emptied or passed on. */
+    /**
+     * Whether a condition waits for a batch to fill. A batch is filled before the condition, and then emptied or passed
+     * on.
+     */
     private boolean waitsForBatch(AbstractInsnNode jump) {
         return before(jump)
                 .filter(each -> Loops.calls(each, "java/util/.*", "add|put|offer") && isInSameLoops(each))

@@ -46,7 +46,7 @@ public final class ItemCalls {
         this.all = usesData ? search(mappings, paths) : List.of();
     }
 
-    /** A quick test that spares most libraries the search. */
+    /** Whether the code may use a database or a server. This quick test avoids the search for most libraries. */
     public static boolean mayUseData(MainCode code, DataMappings mappings) {
         return !mappings.statements().isEmpty() || code.mentionsAny(LibraryApi.packages());
     }

@@ -39,7 +39,10 @@ public final class ListSearches {
         return repeats && flow.inputs(call).noneMatch(ListSearches::isConstant);
     }
 
-    /** The list must come from outside the loop. That leaves out fields, which mostly hold a few settings. */
+    /**
+     * Whether a loop repeats a call on the same list. The list must come from outside the loop. That leaves out fields,
+     * which mostly hold a few settings.
+     */
     private static boolean repeatsOnOneList(MethodInsnNode call, ValueFlow flow) {
         return flow.loopsAround(call).anyMatch(loop -> loop.stream().noneMatch(flow.operand(call, 0)::contains));
     }
@@ -49,7 +52,7 @@ public final class ListSearches {
         return value instanceof MethodInsnNode call ? call.desc : value instanceof FieldInsnNode get ? get.desc : other;
     }
 
-    /** A list whose elements are written out does not grow with the input. */
+    /** Whether a list is constant. A list whose elements are written out does not grow with the input. */
     private static boolean isConstant(AbstractInsnNode value) {
         return (value instanceof FieldInsnNode field && field.name.matches("[A-Z_\\d]+"))
                 || (value instanceof MethodInsnNode call && call.name.matches("of|asList|singleton.*"));

@@ -129,7 +129,7 @@ public final class LoopHistory {
         return call.use().kind() == ItemCall.Kind.LAZY_ASSOCIATION;
     }
 
-    /** A query that moves may also gain or lose a column. */
+    /** Whether two calls may be the same one. A query that moves may also gain or lose a column. */
     private static boolean resemble(ItemCall one, ItemCall other) {
         return other.use().subject().equals(ItemCall.ANY_ASSOCIATION)
                 || hasWordsOf(one.use().subject(), other.use().subject())

@@ -147,7 +147,10 @@ public final class Loops {
                         && flow.operand(each, 0).stream().noneMatch(inside));
     }
 
-    /** Unlike a client's {@code getPage(int)}, a collection's method has a loop that ends at that collection's size. */
+    /**
+     * Whether a loop over an index ends at a collection's size. Unlike a client's {@code getPage(int)}, a collection's
+     * method has a loop that ends at that collection's size.
+     */
     private boolean isBounded(AbstractInsnNode get, NavigableSet<Integer> body) {
         return !(get instanceof MethodInsnNode call)
                 || call.owner.startsWith("java/")

@@ -78,7 +78,7 @@ public record AllowedTests(TestCodeUse base, Set<String> kept, Set<String> gone)
         }
     }
 
-    /** A test that is gone but is no method of its class cannot be removed, so that class must not run at all. */
+    /** A test that is gone but is not a method of its class cannot be removed, so that class must not run at all. */
     private boolean mayRun(ClassNode type, boolean hasRefusedTests, TestFrameworks frameworks) {
         String outer = CompiledClass.topLevel(nameOf(type));
         Set<String> methods = methodsOf(type, frameworks).stream()

@@ -45,7 +45,7 @@ record TestFrameworks(ClassIndex classes) {
                                 .noneMatch(each -> each.desc.startsWith("Lorg/testng/")));
     }
 
-    /** Follows composed annotations, which may annotate each other. */
+    /** Whether an annotation marks a test. It follows composed annotations, which may annotate each other. */
     private boolean marksTest(AnnotationNode annotation, Set<String> seen) {
         return TEST_ANNOTATION.matcher(annotation.desc).matches()
                 || (seen.add(annotation.desc)

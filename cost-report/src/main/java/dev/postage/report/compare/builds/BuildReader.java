@@ -72,7 +72,10 @@ record BuildReader(
                 new BuildLog(output.text(), secrets));
     }
 
-    /** In place, a later step such as a coverage rule may have failed only because a test has failed with the agent. */
+    /**
+     * Whether a build has usable results. In place, a later step such as a coverage rule may have failed only because a
+     * test has failed with the agent.
+     */
     private boolean hasResults(Failure failure) {
         return failure == null || (facts.has("counting") && !failure.inTests());
     }

@@ -42,7 +42,7 @@ public final class ChangedModules {
         return List.copyOf(folders);
     }
 
-    /** Whether a file of a module has changed that is no source file, test or documentation, such as a resource. */
+    /** Whether a file of a module has changed that is not a source file, test or documentation, such as a resource. */
     public static boolean hasOtherChanges(String folder, List<String> files) {
         String start = folder.isEmpty() ? "" : folder + "/";
         return files.stream()

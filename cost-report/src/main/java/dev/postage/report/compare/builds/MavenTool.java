@@ -71,7 +71,10 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
                         .anyMatch(name -> name.equals(path) || name.contains("${"));
     }
 
-    /** From model 4.1.0 on, an aggregator that lists no subprojects has one in each subfolder with a POM. */
+    /**
+     * Whether a POM finds its subprojects automatically. From model 4.1.0 on, an aggregator that lists no subprojects
+     * has one in each subfolder with a POM.
+     */
     static boolean discoversSubprojects(Element pom) {
         return XmlFile.text(pom, "packaging").equals(Optional.of("pom"))
                 && !XmlFile.text(pom, "modelVersion").equals(Optional.of("4.0.0"))

@@ -52,7 +52,10 @@ record MixedCopy(List<Path> testFolders) {
         }
     }
 
-    /** An old list of tests would bring back those that today's has dropped. */
+    /**
+     * Whether the old file has a matching line that today's lacks. An old list of tests would bring back those that
+     * today's has dropped.
+     */
     private static boolean hasLost(Pattern entry, Path old, Path today) throws IOException {
         return !withoutStepTables(lines(old).toList())
                 .filter(entry.asMatchPredicate())

@@ -40,7 +40,10 @@ record BuildEnvironment(Map<String, String> variables) {
                     + "|SSH_(AUTH_SOCK|AGENT_PID|CLIENT|CONNECTION|TTY)|INVOCATION_ID|JOURNAL_STREAM"
                     + "|(OLD)?PWD|HOSTNAME");
 
-    /** Unlike {@code SORT_KEY} or {@code PASSWORD_ENCODER}, such a name leaves no doubt. */
+    /**
+     * Matches the name of a credential. Unlike {@code SORT_KEY} or {@code PASSWORD_ENCODER}, such a name leaves no
+     * doubt.
+     */
     private static final Pattern CREDENTIAL = Pattern.compile(
             "(?i).*(passw(or)?d|passphrase|secret|credentials?|token|_pwd?|(api|access|secret|private)_?key)");
 
@@ -79,7 +82,10 @@ record BuildEnvironment(Map<String, String> variables) {
                         : named.covers(name));
     }
 
-    /** A doubtful value stays in the key: a needless miss only costs time, but a wrong hit changes the verdict. */
+    /**
+     * Whether a variable is certainly a credential. A doubtful value stays in the key: a needless miss only costs time,
+     * but a wrong hit changes the verdict.
+     */
     private static boolean isCredential(String name, String value) {
         return CREDENTIAL.matcher(name).matches()
                 ? value.length() >= SHORTEST_CREDENTIAL

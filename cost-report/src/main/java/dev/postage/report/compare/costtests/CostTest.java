@@ -44,14 +44,17 @@ record CostTest(List<String> nesting, String method, List<String> siblings) {
                 && List.of("", "initializationError", outcome.className()).contains(outcome.name());
     }
 
-    /** An inherited nested class is named after the class that declares it or after the one that inherits it. */
+    /**
+     * Whether a name is that of this test's class. An inherited nested class is named after the class that declares it
+     * or after the one that inherits it.
+     */
     private boolean isOwnClass(String name) {
         StringBuilder inherited = new StringBuilder(outermostClass());
         nesting.stream().skip(1).forEach(nested -> inherited.append(nested, nested.lastIndexOf('$'), nested.length()));
         return name.equals(className()) || name.contentEquals(inherited);
     }
 
-    /** Parameter types or the label of an invocation may follow the name. */
+    /** Whether a text names a method. Parameter types or the label of an invocation may follow the name. */
     private static boolean names(String text, String method) {
         return List.of(method, sourceName(method)).stream()
                 .anyMatch(name ->

@@ -152,7 +152,7 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
         return Stream.of("maven-" + prefix + "-plugin", prefix + "-maven-plugin", prefix + "-plugin");
     }
 
-    /** A scenario may run a distribution that contains the Javadoc. */
+    /** Whether a plugin can be skipped. A scenario may run a distribution that contains the Javadoc. */
     private static boolean isUnneeded(String name, boolean scenarios) {
         boolean optional = CHECKS.matcher(name).matches()
                 || (!scenarios && name.matches("maven-javadoc-plugin|dokka-maven-plugin"));

@@ -70,7 +70,10 @@ final class NeededSteps {
         }
     }
 
-    /** A plugin that has prepared the integration tests probably cleans up after them. */
+    /**
+     * Whether a step's plugin has run in {@code pre-integration-test}. A plugin that has prepared the integration tests
+     * probably cleans up after them.
+     */
     private boolean hasPrepared(MojoExecution step) {
         return plan.stream()
                 .anyMatch(earlier -> phaseOf(earlier).equals("pre-integration-test")
@@ -83,13 +86,16 @@ final class NeededSteps {
                 || (needsPackage && phaseOf(step).endsWith("package"));
     }
 
-    /** Maven names the steps of a packaging, such as {@code bundle} or {@code hpi}, after their goals. */
+    /**
+     * Whether a step packages the module. Maven names the steps of a packaging, such as {@code bundle} or {@code hpi},
+     * after their goals.
+     */
     private static boolean isPackager(MojoExecution step) {
         return step.getExecutionId().equals("default-" + step.getGoal())
                 || PACKAGERS.matcher(nameOf(step)).matches();
     }
 
-    /** Such as {@code jar:jar}. */
+    /** A step's plugin and goal, such as {@code jar:jar}. */
     static String nameOf(MojoExecution step) {
         return step.getArtifactId().replaceAll("^maven-|(-maven)?-plugin$", "") + ":" + step.getGoal();
     }

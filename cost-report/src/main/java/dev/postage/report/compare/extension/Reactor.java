@@ -31,7 +31,10 @@ final class Reactor {
         }
     }
 
-    /** Maven's own graph lacks shared source folders, annotation processors and unpacked jars. */
+    /**
+     * Whether the settings mention a module. Maven's own graph lacks shared source folders, annotation processors and
+     * unpacked jars.
+     */
     private static boolean isNamedIn(String settings, MavenProject module) {
         return settings.contains(">" + module.getArtifactId() + "<")
                 || settings.contains(module.getBasedir().getName() + "/src")

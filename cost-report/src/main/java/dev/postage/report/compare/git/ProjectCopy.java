@@ -74,7 +74,10 @@ public record ProjectCopy(Path root, IncludedFiles included) {
         return copy;
     }
 
-    /** As in Git, an asterisk also matches a slash, and braces have no meaning. */
+    /**
+     * Finds the files that match some patterns. As in Git, an asterisk also matches a slash, and braces have no
+     * meaning.
+     */
     private static List<Path> matching(Path folder, List<String> globs) {
         List<Path> found = new ArrayList<>();
         for (String glob : globs) {

@@ -131,7 +131,10 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
                 new ComparedWork(work, key).mayHaveGrown());
     }
 
-    /** A small part of a method's work can show that it has grown, but not that it is cheaper or the same. */
+    /**
+     * Whether a method's comparison is shown. A small part of a method's work can show that it has grown, but not that
+     * it is cheaper or the same.
+     */
     private static boolean showsComparison(MethodWorkload work, MethodKey key) {
         Counts growth = work.growth(key);
         return work.compares(key)

@@ -226,7 +226,10 @@ public final class QueryComparison {
                 .reduce((outer, inner) -> isEdited(outer) && !isEdited(inner) ? outer : inner);
     }
 
-    /** A job or a request inside a test has no totals of methods, but every row lists the code that it ran. */
+    /**
+     * Whether a row may have run a line. A job or a request inside a test has no totals of methods, but every row lists
+     * the code that it ran.
+     */
     private static boolean mayHaveRun(TestCost row, LineCost line) {
         List<TestDetails.Use> uses = row.details().map(TestDetails::uses).orElse(List.of());
         return uses.isEmpty()

@@ -97,7 +97,10 @@ final class AgentTrial {
         return holdsForEnough(test -> fails(with, test) && passes(without, test));
     }
 
-    /** Any one failure may be what has failed a build. A build that ignores them only has its reports to correct. */
+    /**
+     * Whether a condition holds for enough of the suspect tests. Any one failure may be what has failed a build. A
+     * build that ignores them only has its reports to correct.
+     */
     private boolean holdsForEnough(Predicate<ReportedTest> condition) {
         return attempt.passed()
                 ? suspects.stream().anyMatch(condition)

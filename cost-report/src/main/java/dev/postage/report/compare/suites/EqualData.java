@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  *
  * <p>In those runs, each test draws numbers that depend only on its name. The main code draws from a separate sequence,
  * so that one more {@code new Random()} there does not change a test's data. A test that fails only with these seeds is
- * not checked, and is no error, because a database outside the build may already have its "random" IDs.
+ * not checked, and is not an error, because a database outside the build may already have its "random" IDs.
  *
  * @param findings gets notes on the tests that cannot be given equal data
  */

@@ -122,7 +122,10 @@ record HotSummary(SuiteComparison comparison, List<HotQuestion> answered, List<H
                         .toList());
     }
 
-    /** Only then can a test be merged first: the base has the callee, and a call of the hot method can get to it. */
+    /**
+     * Whether a callee must be checked. Only then can a test be merged first: the base has the callee, and a call of
+     * the hot method can get to it.
+     */
     private static boolean isRequired(EditedMethod callee, HotPath path) {
         return callee.change().kind() != CodeChange.Kind.ADDED
                 && path.direct().contains(callee.key())

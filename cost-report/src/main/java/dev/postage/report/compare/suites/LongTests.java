@@ -106,7 +106,10 @@ public record LongTests(boolean recountsBase, boolean recountsWorkingTree, List<
         return !change.minus(tolerated).any(excess -> excess > 0);
     }
 
-    /** The check for N+1 loops needs the call paths of reads, which only a meter finds. A mock may answer a read. */
+    /**
+     * Whether a test makes SQL statements, HTTP calls or calls of mocks. The check for N+1 loops needs the call paths
+     * of reads, which only a meter finds. A mock may answer a read.
+     */
     private static boolean reads(TestCost whole) {
         Counts total = whole.allRuns().total();
         return total.extra(MetricType.SQL_STATEMENTS.key()) > 0

@@ -67,7 +67,10 @@ record OldTests(Set<String> kept, Set<String> gone, boolean lostScenario) {
         return cucumber ? Optional.of(new OldTests(tests.kept, tests.gone, true)) : Optional.empty();
     }
 
-    /** A build may report a test under the display name of its class, so only the method is compared. */
+    /**
+     * Whether the base has a test with the same method name. A build may report a test under the display name of its
+     * class, so only the method is compared.
+     */
     private boolean hasMethodOf(ReportedTest test) {
         String method = "." + test.method();
         return Stream.concat(kept.stream(), gone.stream()).anyMatch(name -> name.endsWith(method));

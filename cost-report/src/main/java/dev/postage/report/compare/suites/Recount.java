@@ -217,7 +217,10 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
                 : Set.of();
     }
 
-    /** Any test may feed the background, so it needs the same tests of whole modules on both sides. */
+    /**
+     * Whether the background suspects can be counted again in this round. Any test may feed the background, so it needs
+     * the same tests of whole modules on both sides.
+     */
     private static boolean isDue(Plan plan, BackgroundSuspects background) {
         return !background.open().isEmpty()
                 && (background.sameTests()

@@ -49,7 +49,10 @@ record Runaways(SavedSuites base, Set<String> ownClasses) {
         return found;
     }
 
-    /** The set-up of a class is only reported if it fails, so the class stands for it. */
+    /**
+     * Whether a test ran to its end at the base. The set-up of a class is only reported if it fails, so the class
+     * stands for it.
+     */
     private boolean endedAtBase(ReportedTest test) {
         return base.tests().ran().stream().anyMatch(test::isInClassOf)
                 && !base.tests().unfinished().contains(test)

@@ -271,7 +271,7 @@ public record SavedMethodCosts(
         }
     }
 
-    /** Such a method must not seem new either, if it was the base that ran it. */
+    /** Whether the base ran a method without a meter. Such a method must not seem new. */
     private static boolean ranUnmeasured(Collection<ModuleBase> bases, MethodKey method) {
         return bases.stream()
                 .flatMap(base -> base.baseline().stream())

@@ -48,7 +48,7 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
     /**
      * Builds the commit if necessary, and runs the tests that the change can reach.
      *
-     * @param inShard a shard may have got only tests that cannot be counted, which is no error if a module finishes
+     * @param inShard a shard may have got only tests that cannot be counted, which is not an error if a module finishes
      * @throws LaunchException if a module could not be counted, and no other has any tests
      */
     public CountedSuites count(String why, boolean inShard) throws LaunchException, IOException, InterruptedException {

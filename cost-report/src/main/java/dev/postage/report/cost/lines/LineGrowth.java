@@ -137,14 +137,20 @@ public final class LineGrowth {
         return isEdited(cause.line) ? cause : new Cause(grown, "");
     }
 
-    /** All lines of a method that did not run before are unknown, whether or not someone has changed them. */
+    /**
+     * Whether a line was edited, in a method that also ran before. All lines of a method that did not run before are
+     * unknown, whether or not someone has changed them.
+     */
     private boolean isEdited(Match line) {
         return line.changed()
                 && byMethod.get(line.method()).stream()
                         .anyMatch(other -> other.before().isPresent());
     }
 
-    /** Judged by its first unchanged line, because later ones may be in branches that the further calls do not take. */
+    /**
+     * Whether a method is called more often, judging by its first unchanged line, because later ones may be in branches
+     * that the further calls do not take.
+     */
     private boolean isCalledMoreOften(MethodKey method) {
         return byMethod.get(method).stream()
                 .filter(line -> !line.changed())

@@ -66,7 +66,10 @@ final class Classifier {
                                 proven.stream().map(Classification::atMost).toList())));
     }
 
-    /** A rough match is not enough if the work only moves between methods, or if others bend the total far more. */
+    /**
+     * Whether the class of a part shows in the total. A rough match is not enough if the work only moves between
+     * methods, or if others bend the total far more.
+     */
     private boolean showsInTotal(Series part, Classification found) {
         boolean close = part.misfit(found.shape()) < (found.shape().equals(Shape.QUADRATIC) ? 0.01 : 0.05);
         return close || (total.rise() > part.rise() / 10 && total.rise() < 20 * part.rise());
@@ -107,7 +110,10 @@ final class Classifier {
                                         part.rise() > 1.5 * evidence.noise() && evidence.isNLogN(part, strictness)));
     }
 
-    /** Sorting what is already in order is linear, and so is sorting a short list for each item. */
+    /**
+     * Whether the work of sorting grows like n log n. Sorting what is already in order is linear, and so is sorting a
+     * short list for each item.
+     */
     private boolean sorts() {
         return sorting.perItem(0) > evidence.grain() && sorting.exponent(0, 3) > 1.08 && sorting.exponent(0, 3) < 1.6;
     }
@@ -132,7 +138,10 @@ final class Classifier {
         };
     }
 
-    /** A tree whose first items need more rebalancing hardly bends, but its average item still gets much more expensive. */
+    /**
+     * Whether the total may grow like n log n. A tree whose first items need more rebalancing hardly bends, but its
+     * average item still gets much more expensive.
+     */
     private boolean mayBeNLogN() {
         boolean unsettled = total.perItem(0) > 10 * evidence.grain()
                 && total.exponent(0, 3) > 1.15
@@ -158,7 +167,7 @@ final class Classifier {
         return largest(part -> -Math.min(part.step(1), part.step(2)));
     }
 
-    /** The shape that is closest to a total that moves in steps. One step alone is no trend. */
+    /** The shape that is closest to a total that moves in steps. One step alone is not a trend. */
     private Shape trend() {
         boolean steady = largestFall() == 0 && total.misfit(Shape.LINEAR) < 1;
         boolean grows = growth() > (steady ? 0.02 : 0.1)

@@ -82,7 +82,10 @@ record Evidence(double grain, double noise) {
                 .orElse(series.accelerates() && series.misfit(shape) < allowed);
     }
 
-    /** At some sizes, a threshold gives an exact parabola: numbers gain a digit at 10 for sizes 4, 8, 12 and 16. */
+    /**
+     * Whether a bend may be only a threshold. At some sizes, a threshold gives an exact parabola: numbers gain a digit
+     * at 10 for sizes 4, 8, 12 and 16.
+     */
     private boolean mayBeThreshold(Series series) {
         boolean furtherDigit = Long.toString(Math.round(series.threshold())).matches("10+|9+");
         boolean convincing =

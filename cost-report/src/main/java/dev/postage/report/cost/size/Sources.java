@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.ToDoubleFunction;
 
-/** Finds the methods and source lines behind the leading term of one metric. */
+/** Finds the methods and source lines responsible for the leading term of one metric. */
 record Sources(Classifier classifier, Shape shape, SizeMetric metric) {
     private static final int MOST = 3;
 

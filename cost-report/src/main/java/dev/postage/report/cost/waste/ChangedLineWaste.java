@@ -158,13 +158,16 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
                 .map(call -> new Occurrence(call.place(), "makes a failing look-up", remedy, call.runs(), Counts.ZERO));
     }
 
-    /** A new loop may repeat an old line. */
+    /** Whether the change has introduced a finding. A new loop may repeat an old line. */
     private boolean isNew(WasteRule rule, Occurrence waste) {
         return method.changedLines().contains(waste.place().line())
                 || (rule == WasteRule.CALL_IN_LOOP && 2 * growth.extra("sql.statements") >= waste.times());
     }
 
-    /** Tests take rare branches often, so half of the calls suffice. System calls and exceptions cost more than their instructions. */
+    /**
+     * Whether a finding is worth reporting. Tests take rare branches often, so half of the calls suffice. System calls
+     * and exceptions cost more than their instructions.
+     */
     private boolean matters(WasteRule rule, Occurrence waste) {
         boolean computes = rule == WasteRule.REBUILT_OBJECT || rule == WasteRule.UNUSED_LOG_MESSAGE;
         return (rule == WasteRule.ROUTINE_EXCEPTION ? 10 : 2) * waste.times() >= cost.calls()

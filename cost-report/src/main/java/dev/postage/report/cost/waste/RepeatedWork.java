@@ -204,7 +204,10 @@ public final class RepeatedWork {
                         .map(call -> describe(call, sites.get(site), most.applyAsLong(site), code.apply(site))));
     }
 
-    /** A library that opens a file without reading it may be about to write it. */
+    /**
+     * Whether a call opens a file without reading it. A library that opens a file without reading it may be about to
+     * write it.
+     */
     private static boolean onlyOpens(RepeatedCall call, Counts cost) {
         return call.kind() == RepeatedCall.Kind.FILE && call.instructions() > 0 && cost.extra("file.reads") == 0;
     }

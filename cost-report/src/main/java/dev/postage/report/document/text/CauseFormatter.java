@@ -31,7 +31,7 @@ public final class CauseFormatter {
         });
     }
 
-    /** As in a stack trace, which IDEs and terminals turn into a link. */
+    /** The name of changed code as in a stack trace, which IDEs and terminals turn into a link. */
     public static String name(ChangedCode code) {
         return name(code.className(), code.method(), code.file(), code.line());
     }
@@ -92,7 +92,7 @@ public final class CauseFormatter {
         return indirect ? "may depend on it" : uses;
     }
 
-    /** Such as {@code 2 tests and 1 set-up method}; {@code 0 tests} if there are no rows. */
+    /** Counts rows by kind, such as {@code 2 tests and 1 set-up method}; {@code 0 tests} if there are no rows. */
     public static String counted(Stream<RowKind> rows) {
         Map<RowKind, Long> counts =
                 rows.collect(Collectors.groupingBy(kind -> kind, TreeMap::new, Collectors.counting()));

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /** Puts a {@link ChangedMethod} into words. The results must be escaped before they are printed. */
 public record ChangedMethodWords(ChangedMethod method) {
     /**
-     * As in a stack trace, but without the package. A static initialiser has no cost here, but the lambdas in it do.
+     * The method's name as in a stack trace, but without the package. A static initialiser has no cost here, but the
+     * lambdas in it do.
      */
     public String name() {
         return withoutPackage(CauseFormatter.name(method.code())).replace(".<clinit>", ".lambda$static");

@@ -45,7 +45,7 @@ public final class GrowthFormatter {
         };
     }
 
-    /** As in a stack trace, which IDEs and terminals turn into a link. */
+    /** A site's name as in a stack trace, which IDEs and terminals turn into a link. */
     public static String name(LargeGrowth.Site site) {
         return CauseFormatter.name(site.className(), site.method(), site.file(), site.line());
     }

@@ -105,7 +105,10 @@ public final class JitFindings {
         return sentences;
     }
 
-    /** A generated class may have another name in the samples, so its bytes must be missing from the total too. */
+    /**
+     * Whether the JIT has removed the allocations of a type. A generated class may have another name in the samples, so
+     * its bytes must be missing from the total too.
+     */
     private boolean isRemoved(Timing.SampledType sampled, BigDecimal more) {
         return sampled.bytes().compareTo(more.multiply(TENTH)) <= 0
                 && (!sampled.type().contains("$$") || saved().compareTo(more.multiply(HALF)) >= 0);

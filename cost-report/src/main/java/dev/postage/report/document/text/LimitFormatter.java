@@ -75,7 +75,10 @@ public final class LimitFormatter {
         };
     }
 
-    /** A limit of a test gives its annotation instead of the text of an option. */
+    /**
+     * Whether a limit comes from {@code @MessageCost}. A limit of a test gives its annotation instead of the text of an
+     * option.
+     */
     private static boolean isAnnotation(Origin.CommandLine option) {
         return option.text().equals("@MessageCost");
     }

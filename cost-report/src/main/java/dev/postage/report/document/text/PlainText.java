@@ -109,7 +109,7 @@ public final class PlainText {
         return index > 0 && index < text.length() && isOfWord(text, index - 1) && isOfWord(text, index);
     }
 
-    /** A number's sign and separators are part of it. */
+    /** Whether a character belongs to a word or number. A number's sign and separators are part of it. */
     private static boolean isOfWord(String text, int index) {
         char next = text.charAt(index);
         boolean beforeDigit = index + 1 < text.length() && Character.isDigit(text.charAt(index + 1));

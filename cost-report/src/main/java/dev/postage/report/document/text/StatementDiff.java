@@ -49,7 +49,10 @@ public final class StatementDiff {
                 .toList();
     }
 
-    /** Any change in length moves the ends of the cut, so the words next to it only seem to come and go. */
+    /**
+     * Whether a difference is next to the cut. Any change in length moves the ends of the cut, so the words next to it
+     * only seem to come and go.
+     */
     private boolean isAtCut(AbstractDelta<String> delta) {
         return touchesCut(
                         before,

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * @param classifier selects one of several jars of a release; empty for the main jar
  */
 public record Library(String group, String artifact, String classifier) {
-    /** Also takes Maven's {@code G:A:jar:CLASSIFIER} and Gradle's {@code G:A::CLASSIFIER}. */
+    /** Matches a library's name, including Maven's {@code G:A:jar:CLASSIFIER} and Gradle's {@code G:A::CLASSIFIER}. */
     private static final Pattern NAME = Pattern.compile("([\\w.-]+):([\\w.-]+)(?::(?:jar:|:)?([A-Za-z][\\w.-]*))?");
 
     /**

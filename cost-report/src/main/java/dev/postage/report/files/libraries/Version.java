@@ -51,7 +51,10 @@ public record Version(String text) implements Comparable<Version> {
                 .collect(Collectors.joining("-"));
     }
 
-    /** The number in {@code jre8} or {@code groovy-4.0} is a platform's; that in {@code redhat-00002} counts builds. */
+    /**
+     * Whether a qualifier names a platform. The number in {@code jre8} or {@code groovy-4.0} is a platform's; that in
+     * {@code redhat-00002} counts builds.
+     */
     private static boolean namesPlatform(MatchResult qualifier) {
         return qualifier.group(3) != null
                 && (qualifier.group(2).isEmpty()
@@ -71,7 +74,7 @@ public record Version(String text) implements Comparable<Version> {
                         || (PRE_RELEASE_LETTERS.contains(qualifier.group(1)) && qualifier.group(3) != null));
     }
 
-    /** Without its qualifiers: {@code 33.1.0} for {@code 33.1.0-jre}. */
+    /** This version without its qualifiers: {@code 33.1.0} for {@code 33.1.0-jre}. */
     public Version numbers() {
         return prefix(NUMBERS);
     }

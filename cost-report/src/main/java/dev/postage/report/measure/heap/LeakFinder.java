@@ -18,7 +18,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Finds the structures behind a scenario's broken limits on retained memory.
+ * Finds the structures responsible for a scenario's broken limits on retained memory.
  *
  * <p>The search never changes the verdict. An object that two structures hold is charged to only one of them, and all
  * instances of a class share one entry for each field. Memory that only native code refers to has no holder.

@@ -78,7 +78,10 @@ record TreeGrowth(FieldTree earlier, FieldTree later, long messages) {
                 : holder.path();
     }
 
-    /** A list of large chunks gains few of them, but then it has few to begin with. */
+    /**
+     * Whether the references of a field grow with the messages. A list of large chunks gains few of them, but then it
+     * has few to begin with.
+     */
     private boolean multiplies(Link field) {
         long before = earlier.references(field);
         long more = later.references(field) - before;

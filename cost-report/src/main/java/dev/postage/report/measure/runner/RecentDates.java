@@ -33,7 +33,7 @@ record RecentDates(Instant now) {
     /** Seconds since 1970, optionally followed by milliseconds, microseconds or nanoseconds. */
     private static final Pattern EPOCH = Pattern.compile("(?<![\\w.])([12]\\d{9})(?:\\d{3}){0,3}(?!\\w)");
 
-    /** Not with a time such as T19-53, which is how tools name their files. */
+    /** Matches an ISO date, unless it has a time such as T19-53, which is how tools name their files. */
     private static final Pattern ISO = Pattern.compile("(?<!\\d)2\\d{3}-\\d\\d-\\d\\d(?!\\d|T\\d\\d-)");
 
     private static final Pattern HTTP = Pattern.compile("(?<!\\d)\\d\\d [A-Z][a-z]{2} 2\\d{3}(?!\\d)");

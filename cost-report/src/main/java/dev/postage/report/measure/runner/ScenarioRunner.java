@@ -237,7 +237,10 @@ public final class ScenarioRunner {
         return run;
     }
 
-    /** A queue is only created for the run that is due, and a waiting JVM needs its standard input for the signal. */
+    /**
+     * Whether a JVM may be started in advance and wait for its turn. A queue is only created for the run that is due,
+     * and a waiting JVM needs its standard input for the signal.
+     */
     private boolean mayWait(ScenarioPlan plan) {
         Inputs inputs = plan.program().inputs();
         return startsAhead

@@ -87,7 +87,10 @@ final class GrowthElsewhere {
                 .reduce(grown.cost().ownInAllRuns(), Counts::minus);
     }
 
-    /** The agent does not total the methods of a service. A new call or a uniform rise is then the only evidence. */
+    /**
+     * Whether a change without method totals may explain a row's growth. The agent does not total the methods of a
+     * service. A new call or a uniform rise is then the only evidence.
+     */
     private static boolean hasUnmeasuredChange(GrownRow grown) {
         OwnGrowth row = grown.row();
         return grown.cost().inclusive().isEmpty()

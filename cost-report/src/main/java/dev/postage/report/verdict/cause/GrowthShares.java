@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Divides the growth behind one broken limit of a row among the changes that the row ran.
+ * Divides the growth that broke one limit of a row among the changes that the row ran.
  *
  * <p>Code accounts for growth if it has grown by at least half as much. The cause is the changed method that adds most,
  * by its own work or by calling others more often, so a caller whose growth is all in a changed callee is not named. A
@@ -177,7 +177,10 @@ final class GrowthShares {
                 .findFirst();
     }
 
-    /** A method that is merely called more often has its growth from its caller. */
+    /**
+     * Whether a changed method adds a notable share of the growth. A method that is merely called more often has its
+     * growth from its caller.
+     */
     private boolean contributes(ChangeCost cost) {
         return added(cost) >= NOTABLE * growth
                 && ownGrowth(cost) >= NOTABLE * growth

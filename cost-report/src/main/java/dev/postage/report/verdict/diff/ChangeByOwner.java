@@ -54,7 +54,10 @@ public record ChangeByOwner(Part jdk, Part own, Part libraries) {
                 part(before.methods(), later, own.or(jdk).negate()));
     }
 
-    /** Netty's native transport can replace the JDK's channels. A large baseline has one sum for all of Netty. */
+    /**
+     * Whether a name belongs to Netty's transport. Netty's native transport can replace the JDK's channels. A large
+     * baseline has one sum for all of Netty.
+     */
     private static boolean isNettyTransport(String name) {
         return name.startsWith("io.netty.channel") || name.equals("io.netty.*");
     }

@@ -178,7 +178,10 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
         return sites;
     }
 
-    /** Other arguments do not make an allocation new, but another condition on its line can let it run more often. */
+    /**
+     * Whether an allocation on a changed line existed before. Other arguments do not make an allocation new, but
+     * another condition on its line can let it run more often.
+     */
     private boolean isOldAllocation(EditedMethod method, SourceSite site) {
         return method.changedLines().contains(site.line())
                 && !method.branchingLine().equals(Optional.of(site.line()))

@@ -3,7 +3,7 @@ package dev.postage.report.verdict.hot;
 import dev.postage.report.code.changes.CodeChange;
 
 /**
- * The change behind the growth of a hot method.
+ * The change responsible for the growth of a hot method.
  *
  * @param change for an edited method, with the line that adds most
  * @param measured whether its edit accounts for the growth; otherwise it is only the likeliest change

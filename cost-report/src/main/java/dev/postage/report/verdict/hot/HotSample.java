@@ -67,8 +67,9 @@ public record HotSample(
     }
 
     /**
-     * There is no call tree, but a callee cannot change its cost inside a method whose own stays exactly the same. The
-     * exception is work that has only moved, from its caller or from another edited method.
+     * Whether a callee's cost has changed only outside the hot method. There is no call tree, but a callee cannot
+     * change its cost inside a method whose own stays exactly the same. The exception is work that has only moved, from
+     * its caller or from another edited method.
      */
     private boolean changedOnlyOutside(MethodKey callee) {
         double growth = growth(callee, Metric.INSTRUCTIONS);

@@ -54,7 +54,9 @@ public final class LockLimits {
         return List.of(new DefaultLimit(locks, shared.percent(), shared.floor()));
     }
 
-    /** Striping spreads the same acquisitions and the same work over more locks. */
+    /**
+     * Whether a lock was split into several. Striping spreads the same acquisitions and the same work over more locks.
+     */
     private static boolean wasSplit(Recorded before, Recorded now) {
         Counts growth = growth(before, now);
         return before.figures().steady().extra(WORK) > 0

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Decides which changed methods have grown by enough to fail on threads that work for no test or request.
  *
  * <p>Both the total and the cost per call must double. If a method waits or polls in a loop, each turn counts as a
- * call, so more turns are no growth. Its log lines do not count towards the amount per call.
+ * call, so more turns are not growth. Its log lines do not count towards the amount per call.
  */
 public final class BackgroundRule {
     /** A method with fewer calls may be starting a server, and its mean says little. */

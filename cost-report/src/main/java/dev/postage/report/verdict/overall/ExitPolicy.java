@@ -73,7 +73,7 @@ public record ExitPolicy(boolean allChanges, Gaps gaps, Set<String> changedLibra
             UNCOUNTABLE_TESTS,
             SKIPPED_BENCHMARKS);
 
-    /** If the tests of a module are missing, the others must check the whole change. */
+    /** Whether a module's tests are missing. The others must then check the whole change. */
     private boolean lacksModules() {
         return !gaps.modules().isEmpty();
     }

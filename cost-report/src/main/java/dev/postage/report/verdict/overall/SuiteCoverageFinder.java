@@ -120,7 +120,10 @@ public record SuiteCoverageFinder(JudgedSuite judged, Optional<SavedSuite> basel
         return keepsLimits(row) ? baseline.flatMap(saved -> notCompared(row, saved)) : Optional.empty();
     }
 
-    /** Only the build knows the failures at the base, and those outside the test method. */
+    /**
+     * Whether a row is a failing test. Only the build knows the failures at the base, and those outside the test
+     * method.
+     */
     private static boolean isFailing(Row facts) {
         JudgedTest row = facts.row();
         return (row.grown().isEmpty() && facts.base().unreliable().unfinished().test(row.method()))

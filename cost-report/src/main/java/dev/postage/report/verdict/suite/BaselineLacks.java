@@ -86,7 +86,10 @@ public final class BaselineLacks {
                 : row.ownThread().isPresent() && baseline.hasOwnThreadOnly(row);
     }
 
-    /** A set-up method that is new or edited would not be compared with any baseline. */
+    /**
+     * Whether a set-up method runs changes, all of them in the main code. A set-up method that is new or edited would
+     * not be compared with any baseline.
+     */
     private static boolean meetsOnlyMainChanges(ChangeReach reach, TestCost setUp) {
         Set<CodeChange> reached = reach.of(setUp).keySet();
         return !reached.isEmpty() && reached.stream().noneMatch(CodeChange::ofTests);

@@ -94,7 +94,10 @@ final class EntryOnPlatform {
                 && !programGrewBy(NoiseThresholds.TEST_ORDER_PERCENT);
     }
 
-    /** If so, the program is a far likelier cause of more work in the JDK than the platform. */
+    /**
+     * Whether the program's own work has nearly doubled. If so, the program is a far likelier cause of more work in the
+     * JDK than the platform.
+     */
     private boolean hasDoubled() {
         return programGrewBy(NoiseThresholds.NEARLY_DOUBLE_PERCENT);
     }

@@ -86,7 +86,7 @@ final class AddedTasks {
         return Exchange.isSet("tests") && !Exchange.isSet("only") ? Collections.emptyList() : firstTestTask();
     }
 
-    /** A scenario may run the project's jar, such as the one that Spring Boot builds. */
+    /** Whether a scenario runs the project's jar, such as the one that Spring Boot builds. */
     private boolean scenarioRunsJar() throws IOException {
         if (!Projects.hasScenarios(project)) {
             return false;

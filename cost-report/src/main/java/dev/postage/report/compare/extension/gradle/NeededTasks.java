@@ -88,7 +88,7 @@ final class NeededTasks {
         return task instanceof AbstractCompile || TaskNames.compiles(task.getName());
     }
 
-    /** A scenario may run a distribution that contains the Javadoc. */
+    /** Whether a task is only a check or a report. A scenario may run a distribution that contains the Javadoc. */
     private static boolean isCheck(Task task) {
         if (task instanceof JacocoReportBase) {
             return true;

@@ -20,7 +20,9 @@ final class TaskNames {
         return name.matches("compile[A-Z].*");
     }
 
-    /** Unlike {@link #compiles}, this includes the annotation processors of Kotlin. */
+    /**
+     * Whether a task reads source files. Unlike {@link #compiles}, this includes the annotation processors of Kotlin.
+     */
     static boolean readsSources(String name) {
         return name.matches("(compile|kapt|ksp).*");
     }

@@ -33,7 +33,7 @@ public final class ShardFilter {
                 Integer.parseInt(shard.get(0)), Integer.parseInt(shard.get(1)), Exchange.setting("renamed"));
     }
 
-    /** The first shard runs whatever cannot be split. */
+    /** Whether this is the first shard, which runs whatever cannot be split. */
     public boolean isFirst() {
         return number == 1;
     }

@@ -176,7 +176,9 @@ public final class ChangedMethodSections {
         return lambda + GapWords.of(row.gap().get()).remark();
     }
 
-    /** An embedded database or a persistence context gets cheaper when it is asked the wrong way, which is no gain. */
+    /**
+     * An embedded database or a persistence context gets cheaper when it is asked the wrong way, which is not a gain.
+     */
     private Cell total(ChangedMethod method, ChangedMethod.Compared cost) {
         boolean queried = cost.before().filter(old -> old.sqlStatements() > 0).isPresent();
         if (cost.percent() < 0

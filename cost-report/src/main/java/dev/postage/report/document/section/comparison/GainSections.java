@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Words a fall in cost, and the lines behind it. */
+/** Words a fall in cost, and the lines responsible for it. */
 public final class GainSections {
     private GainSections() {}
 
@@ -64,7 +64,7 @@ public final class GainSections {
                 .findFirst();
     }
 
-    /** The lines behind each scenario's gain. */
+    /** The lines responsible for each scenario's gain. */
     public static Section lines(Result report, Prominence prominence) {
         Content content = new Content();
         for (Measured measured : report.measured()) {

@@ -77,7 +77,9 @@ public final class RenewalSection {
         return content;
     }
 
-    /** A metric that only one side measured differs unless it is zero there. */
+    /**
+     * Whether a metric's steady cost has changed. A metric that only one side measured differs unless it is zero there.
+     */
     private static boolean differs(MetricId metric, Figures before, Figures now) {
         return before.steady(metric).compareTo(now.steady(metric)) != 0;
     }

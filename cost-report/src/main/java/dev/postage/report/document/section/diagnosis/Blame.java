@@ -37,7 +37,7 @@ record Blame(Measured measured, Culprits culprits) {
         return new Blame(measured, measured.culprits());
     }
 
-    /** The line behind a cold start that has a notice, or that broke a limit along with the steady cost. */
+    /** The line responsible for a cold start that has a notice, or that broke a limit along with the steady cost. */
     static Content atStartup(Measured measured) {
         Culprits startup = measured.sourceLines().flatMap(SourceLines::startup).orElse(Culprits.NONE);
         List<String> named =
@@ -91,7 +91,7 @@ record Blame(Measured measured, Culprits culprits) {
     List<LineCost> named() {
         List<LineCost> ranked = culprits.compared() ? ranked() : List.of();
         MetricId metric = LineFormatter.leadingMetric(measured, culprits);
-        // if another metric leads, the line behind the work is the second one
+        // if another metric leads, the line responsible for the work is the second one
         MetricId second = !culprits.cold() && MetricFormatter.broken(measured).contains(Metric.INSTRUCTIONS)
                 ? Metric.INSTRUCTIONS
                 : metric;

@@ -71,7 +71,10 @@ public final class FailureSection {
                 : new Content().indented(limits);
     }
 
-    /** The paths, statements or types behind a breach, and its source lines. If no line can be blamed, the methods that grew most. */
+    /**
+     * The paths, statements or types responsible for a breach, and its source lines. If no line can be blamed, the
+     * methods that grew most.
+     */
     public static Content where(Result report, Measured measured, boolean verbose) {
         if (measured.verdict() != Word.BREACH) {
             return new Content();

@@ -17,7 +17,7 @@ import dev.postage.report.verdict.Culprits;
 import java.util.List;
 import java.util.Optional;
 
-/** The source lines behind broken limits, and those that cost most. */
+/** The source lines responsible for broken limits, and those that cost most. */
 public final class LineSections {
     private static final String INCOMPLETE =
             "Most of the growth belongs to no line: it is in library code, for example on another thread.";
@@ -29,7 +29,7 @@ public final class LineSections {
 
     private LineSections() {}
 
-    /** The lines behind one scenario's broken limits that its {@link Diagnosis} does not name. */
+    /** The lines responsible for one scenario's broken limits that its {@link Diagnosis} does not name. */
     public static Content culprits(Measured measured) {
         boolean knowsLine = LeakHolders.holders(measured).stream()
                 .limit(1)

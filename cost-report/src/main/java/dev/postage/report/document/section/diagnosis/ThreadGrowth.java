@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Names the method behind growth that no line of a handler shows, usually because it is on another thread. */
+/** Names the method responsible for growth that no line of a handler shows, usually because it is on another thread. */
 public final class ThreadGrowth {
     private ThreadGrowth() {}
 

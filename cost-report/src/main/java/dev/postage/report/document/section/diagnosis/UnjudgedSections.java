@@ -95,7 +95,10 @@ public final class UnjudgedSections {
                 .toList();
     }
 
-    /** An obstacle to the comparison has usually prevented saving the baseline too. */
+    /**
+     * Whether a scenario that is not comparable also has no baseline. An obstacle to the comparison has usually
+     * prevented saving the baseline too.
+     */
     private static boolean alsoLacksBaseline(Measured measured) {
         return measured.verdict() == Word.NOT_COMPARABLE
                 && !measured.comesFromTest()

@@ -28,7 +28,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Explains the limits on how a cost may grow with size: the class, the line behind it, and what that line calls. */
+/**
+ * Explains the limits on how a cost may grow with size: the class, the line responsible for it, and what that line
+ * calls.
+ */
 public final class SizeDiagnosis {
     private static final int MAX_SENTENCES = 2;
 
@@ -154,7 +157,10 @@ public final class SizeDiagnosis {
         return Optional.of("Predicted at size " + Numbers.whole(size) + ": " + now + instead + ".");
     }
 
-    /** By place, the lines behind the leading term, the largest first. Without lines, the largest method or else the whole formula. Never empty. */
+    /**
+     * By place, the lines responsible for the leading term, the largest first. Without lines, the largest method or
+     * else the whole formula. Never empty.
+     */
     static Map<String, Text> sources(Curve curve) {
         MetricId metric = SizeDetails.metric(curve);
         Map<String, Text> lines = new LinkedHashMap<>();
@@ -185,8 +191,8 @@ public final class SizeDiagnosis {
     }
 
     /**
-     * Whether the lines behind worse classes explain every broken metric. Those that cost most at one size would then
-     * mislead, but those that are known to have grown still explain a limit on an amount.
+     * Whether the lines responsible for worse classes explain every broken metric. Those that cost most at one size
+     * would then mislead, but those that are known to have grown still explain a limit on an amount.
      */
     public static boolean explainsAll(Measured measured) {
         List<MetricId> explained = brokenCurves(measured)
@@ -202,7 +208,7 @@ public final class SizeDiagnosis {
                                 explained.contains(metric) || metric.type().isTime());
     }
 
-    /** The lines behind the broken classes that the {@link #sentences} have no room for. */
+    /** The lines responsible for the broken classes that the {@link #sentences} have no room for. */
     public static Content furtherLines(Measured measured) {
         Map<String, Text> byPlace = new LinkedHashMap<>();
         brokenCurves(measured).forEach(curve -> sources(curve).forEach(byPlace::putIfAbsent));

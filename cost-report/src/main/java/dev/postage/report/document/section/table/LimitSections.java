@@ -79,7 +79,10 @@ public final class LimitSections {
         return table;
     }
 
-    /** Most default limits are on metrics that a program does not have at all. */
+    /**
+     * Whether a check is a default limit on a metric that is zero on both sides. Most default limits are on metrics
+     * that a program does not have at all.
+     */
     private static boolean isIdle(LimitCheck check) {
         return check.outcome() == Outcome.HELD
                 && check.limit().origin() instanceof Origin.BuiltIn
