@@ -56,7 +56,7 @@ final class TestMethodCommand implements Callable<Integer> {
     /** @param in holds the requests */
     TestMethodCommand(Console console, Cleanup cleanup, InputStream in) {
         this.console = console;
-        this.meters = new TestMeters(console.environment(), cleanup, where -> tell(PROGRESS + where));
+        this.meters = new TestMeters(console.environment(), cleanup, where -> send(PROGRESS + where));
         this.in = in;
     }
 
@@ -69,13 +69,13 @@ final class TestMethodCommand implements Callable<Integer> {
             if (asked.isAnnouncement()) {
                 meter(asked).prepare(policy(asked));
             } else {
-                tell(EXIT_CODE + (asked.removals().isEmpty() ? check(asked) : remove(asked)));
+                send(EXIT_CODE + (asked.removals().isEmpty() ? check(asked) : remove(asked)));
             }
         }
         return 0;
     }
 
-    private void tell(String line) {
+    private void send(String line) {
         console.out().println(line);
         console.out().flush();
     }

@@ -109,8 +109,8 @@ record BranchComparison(SideMeter meter, CommitOptions options, List<Path> outpu
         boolean totalsSuffice = options.checks().limits().isEmpty()
                 && !options.checks().strict()
                 && options.checks().hot().isEmpty()
-                && !HotMethodSelection.areIn(repository, now)
-                && !HotMethodSelection.areIn(repository, base);
+                && !HotMethodSelection.anyDirectiveIn(repository, now)
+                && !HotMethodSelection.anyDirectiveIn(repository, base);
         TestComparison.Branch branch = new TestComparison.Branch(base, now, changes, becomesBase, totalsSuffice);
         CommitComparison comparison =
                 new CommitComparison(new TestComparison(checkout, branch, options, cache, folder, own), findings);

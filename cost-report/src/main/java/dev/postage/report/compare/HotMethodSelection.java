@@ -64,7 +64,7 @@ final class HotMethodSelection {
      * Adds the directives of both commits, and returns all hot methods. Warns about current directives of any kind that
      * have no effect.
      */
-    List<HotPath> withThoseOf(Commit base, SavedSuites before, Edits edits, Consumer<String> notes)
+    List<HotPath> selectAll(Commit base, SavedSuites before, Edits edits, Consumer<String> notes)
             throws LaunchException, InterruptedException {
         Directives today = directivesAt(repository, now);
         List<String> changed = repository.changedFiles(base.hash(), now.hash());
@@ -87,7 +87,7 @@ final class HotMethodSelection {
     }
 
     /** Whether a commit has any {@code postage:hot} directive. */
-    static boolean areIn(WorkingCopy repository, Commit commit) throws LaunchException, InterruptedException {
+    static boolean anyDirectiveIn(WorkingCopy repository, Commit commit) throws LaunchException, InterruptedException {
         return !HotDirective.in(repository.filesMatching(commit.hash(), Directive.CLUE, Directive.EXTENSIONS))
                 .isEmpty();
     }

@@ -205,7 +205,7 @@ record TestComparison(
                 .forEach(suite -> methods.addWatched(suite.calls().watched()));
         RunawayWatch watch = new RunawayWatch(checkout, before, suites);
         HotPaths hot = new HotPaths(
-                hotMethods.withThoseOf(branch.base, before, methods.edits(), findings::warn),
+                hotMethods.selectAll(branch.base, before, methods.edits(), findings::warn),
                 cached().haveOtherLibraries());
         BranchChange change = new BranchChange(methods.edits(), hot, branch.changes, unchangedNames());
         SuiteComparison.Terms terms = new SuiteComparison.Terms(

@@ -36,7 +36,7 @@ public record CallTreeGraph(Console console, FlameOutput output, MetricId metric
         StoredTree last = trees.getLast();
         requireComparable(first, last.recorded());
         last.requireNoPartOf(first.recorded());
-        tellDoubts(trees.stream());
+        printWarnings(trees.stream());
         Optional<FlameOutput.Named> earlier = Optional.of(
                         new FlameOutput.Named(names.getFirst().toString(), first.recorded()))
                 .filter(_ -> trees.size() > 1);
@@ -81,7 +81,7 @@ public record CallTreeGraph(Console console, FlameOutput output, MetricId metric
     /** Checks that a new tree can be compared with a saved one, and prints any caveat. */
     FlameOutput.Named asBaseline(String name, StoredTree saved, RecordedTree now) throws IOException {
         requireComparable(saved, now);
-        tellDoubts(Stream.of(saved));
+        printWarnings(Stream.of(saved));
         return new FlameOutput.Named("baseline " + name, saved.recorded());
     }
 
@@ -91,14 +91,14 @@ public record CallTreeGraph(Console console, FlameOutput output, MetricId metric
         notes.forEach(console::note);
         output.write(tree, metric, earlier, output.showing(own, owners, byOwner), notes)
                 .ifPresent(console::note);
-        earlier.ifPresent(before -> tellGrowth(before.tree(), tree, owners, own));
+        earlier.ifPresent(before -> printGrowth(before.tree(), tree, owners, own));
     }
 
-    private void tellDoubts(Stream<StoredTree> files) {
+    private void printWarnings(Stream<StoredTree> files) {
         files.flatMap(stored -> stored.doubt().stream()).distinct().forEach(console::note);
     }
 
-    private void tellGrowth(RecordedTree before, RecordedTree after, Owners owners, OwnFrames own) {
+    private void printGrowth(RecordedTree before, RecordedTree after, Owners owners, OwnFrames own) {
         Function<Owners, Optional<String>> growth =
                 rules -> new LargestGrowth(metric, rules).between(before.tree(), after.tree(), after.messages());
         growth.apply(owners.with(own.code()))

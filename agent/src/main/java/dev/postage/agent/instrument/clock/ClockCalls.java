@@ -239,7 +239,7 @@ public abstract class ClockCalls {
 
         private void dated(
                 MethodVisitor mv, int opcode, String owner, String name, String descriptor, boolean ofInterface) {
-            boolean passing = ClockUse.tellsDate(owner, name, descriptor) && use().passes();
+            boolean passing = ClockUse.returnsDate(owner, name, descriptor) && use().passes();
             // the descriptor comes first, because this runs for nearly every call
             boolean deadline = descriptor.endsWith(")J") && Libraries.setsDeadline(className, owner, name);
             if (passing || deadline) {

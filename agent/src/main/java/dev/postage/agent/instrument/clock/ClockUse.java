@@ -87,7 +87,7 @@ enum ClockUse {
     }
 
     /** Whether the call gives the present date, or an object that holds it. */
-    static boolean tellsDate(String owner, String name, String descriptor) {
+    static boolean returnsDate(String owner, String name, String descriptor) {
         return switch (owner) {
             case "java/util/Date", "java/util/GregorianCalendar" -> name.equals("<init>") && descriptor.equals("()V");
             case "java/util/Calendar" -> name.equals("getInstance");

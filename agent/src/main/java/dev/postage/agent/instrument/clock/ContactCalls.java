@@ -91,7 +91,7 @@ public final class ContactCalls extends MethodVisitor {
             call("readsDate", "()V");
         } else if (use == ClockUse.INTERNAL
                 && className.contains("/security/")
-                && ClockUse.tellsDate(owner, name, descriptor)) {
+                && ClockUse.returnsDate(owner, name, descriptor)) {
             reportAlone(ContactEvent.USES_CERTIFICATE);
         } else if (!use.ofJdk() && drawsRandom(owner, name, descriptor)) {
             mv.visitLdcInsn(className); // class name

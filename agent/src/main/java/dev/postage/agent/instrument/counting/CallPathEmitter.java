@@ -78,7 +78,7 @@ public final class CallPathEmitter {
     /** Stack: unchanged; the method ends. */
     public void leave() {
         if (plan.byPath()) {
-            tell("leave");
+            report("leave");
             caught = false;
         }
     }
@@ -96,7 +96,7 @@ public final class CallPathEmitter {
     /** Stack: unchanged. Reports a pending catch before a call, branch or jump target. */
     public void settle() {
         if (caught) {
-            tell("caught");
+            report("caught");
             caught = false;
         }
     }
@@ -109,7 +109,7 @@ public final class CallPathEmitter {
         }
     }
 
-    private void tell(String what) {
+    private void report(String what) {
         mv.visitVarInsn(Opcodes.ALOAD, plan.pageLocal()); // counters
         CounterCalls.call(mv, CounterCalls.PATHS, what, "([J)V"); // (empty)
     }

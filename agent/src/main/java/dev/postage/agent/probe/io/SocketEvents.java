@@ -22,7 +22,7 @@ final class SocketEvents {
         void after(MetricCode code, Call call) {
             code.visitor().visitInsn(Opcodes.DUP); // descriptor
             code.pushOperand(1); // descriptor, type
-            tellTable(code, "opened", "(II)V"); // (empty)
+            reportToTable(code, "opened", "(II)V"); // (empty)
         }
     };
 
@@ -45,7 +45,7 @@ final class SocketEvents {
                 code.visitor().visitInsn(Opcodes.DUP); // accepted
                 code.pushOperand(0); // accepted, listener
             }
-            tellTable(code, "accepted", "(II)V"); // (empty)
+            reportToTable(code, "accepted", "(II)V"); // (empty)
         }
     };
 
@@ -75,7 +75,7 @@ final class SocketEvents {
                 code.visitor().visitInsn(Opcodes.ACONST_NULL);
                 code.push(0);
             }
-            tellTable(code, "connects", "(ILjava/lang/Object;I)V"); // (empty)
+            reportToTable(code, "connects", "(ILjava/lang/Object;I)V"); // (empty)
         }
     };
 
@@ -92,7 +92,7 @@ final class SocketEvents {
                 pushDescriptor(code, call); // descriptor
                 code.visitor().visitVarInsn(Opcodes.ALOAD, 2); // descriptor, option
                 code.pushOperand(4); // descriptor, option, value
-                tellTable(code, "optionSet", "(ILjava/lang/Object;I)V"); // (empty)
+                reportToTable(code, "optionSet", "(ILjava/lang/Object;I)V"); // (empty)
             }
         }
     };
@@ -127,7 +127,7 @@ final class SocketEvents {
             void after(MetricCode code, Call call) {
                 code.visitor().visitInsn(Opcodes.DUP); // descriptor
                 code.push(type); // descriptor, type
-                tellTable(code, "opened", "(II)V"); // (empty)
+                reportToTable(code, "opened", "(II)V"); // (empty)
             }
         };
     }
@@ -146,7 +146,7 @@ final class SocketEvents {
                 // a copy, because ASM would cache the hash code in the literal, and so spare the program that work
                 code.visitor().visitLdcInsn(String.valueOf(option.toCharArray())); // descriptor, option
                 code.pushOperand(1); // descriptor, option, value
-                tellTable(code, "optionSet", "(ILjava/lang/Object;I)V"); // (empty)
+                reportToTable(code, "optionSet", "(ILjava/lang/Object;I)V"); // (empty)
             }
         };
     }
@@ -158,8 +158,8 @@ final class SocketEvents {
                 && (code.access() & Opcodes.ACC_STATIC) == 0) {
             code.visitor().visitVarInsn(Opcodes.ALOAD, 0); // this
             code.visitor().visitFieldInsn(Opcodes.GETFIELD, className, "fd", DESCRIPTOR); // FileDescriptor
-            tellTable(code, "number", "(Ljava/lang/Object;)I"); // descriptor
-            tellExchanges(code, "blocks", "(I)V"); // (empty)
+            reportToTable(code, "number", "(Ljava/lang/Object;)I"); // descriptor
+            reportToExchanges(code, "blocks", "(I)V"); // (empty)
         }
     }
 
@@ -182,14 +182,14 @@ final class SocketEvents {
 
     private static void pushNumber(MetricCode code, int operand) {
         code.pushOperand(operand);
-        tellTable(code, "number", "(Ljava/lang/Object;)I");
+        reportToTable(code, "number", "(Ljava/lang/Object;)I");
     }
 
-    static void tellExchanges(MetricCode code, String method, String descriptor) {
+    static void reportToExchanges(MetricCode code, String method, String descriptor) {
         code.visitor().visitMethodInsn(Opcodes.INVOKESTATIC, EXCHANGES, method, descriptor, false);
     }
 
-    private static void tellTable(MetricCode code, String method, String descriptor) {
+    private static void reportToTable(MetricCode code, String method, String descriptor) {
         code.visitor().visitMethodInsn(Opcodes.INVOKESTATIC, TABLE, method, descriptor, false);
     }
 }

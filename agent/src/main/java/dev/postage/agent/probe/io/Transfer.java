@@ -75,7 +75,7 @@ final class Transfer extends Effect {
     private static void report(MetricCode code, Call call, Endpoint endpoint, String method, String descriptor) {
         SocketEvents.pushDescriptor(code, call);
         endpoint.pushKind(code, call);
-        SocketEvents.tellExchanges(code, method, descriptor);
+        SocketEvents.reportToExchanges(code, method, descriptor);
     }
 
     private void count(

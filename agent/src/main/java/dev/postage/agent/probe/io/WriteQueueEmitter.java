@@ -14,7 +14,7 @@ final class WriteQueueEmitter implements MetricEmitter {
     public void onEntry(MetricCode code) {
         if (EventLoops.queuesCommand(code.name(), code.shape())) {
             code.visitor().visitVarInsn(Opcodes.ALOAD, 1); // command
-            tell(code, "queues", "(Ljava/lang/Object;)V"); // (empty)
+            report(code, "queues", "(Ljava/lang/Object;)V"); // (empty)
         }
     }
 
@@ -23,18 +23,18 @@ final class WriteQueueEmitter implements MetricEmitter {
         if (EventLoops.drainsQueue(code.name()) && EventLoops.sendsCommand(call.name(), call.shape())) {
             code.saveOperands(call);
             code.pushOperand(0); // command
-            tell(code, "sends", "(Ljava/lang/Object;)V"); // (empty)
+            report(code, "sends", "(Ljava/lang/Object;)V"); // (empty)
         }
     }
 
     @Override
     public void onExit(MetricCode code, boolean thrown) {
         if (EventLoops.drainsQueue(code.name())) {
-            tell(code, "sent", "()V");
+            report(code, "sent", "()V");
         }
     }
 
-    private static void tell(MetricCode code, String method, String descriptor) {
+    private static void report(MetricCode code, String method, String descriptor) {
         code.visitor().visitMethodInsn(Opcodes.INVOKESTATIC, ANSWERS, method, descriptor, false);
     }
 }

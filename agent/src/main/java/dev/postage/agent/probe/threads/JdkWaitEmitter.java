@@ -28,13 +28,13 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
                 && code.name().equals("loop")
                 && code.shape().startsWith("(LL")) {
             code.visitor().visitVarInsn(Opcodes.ALOAD, 1); // pool
-            tell(code, "timesPool", "(Ljava/lang/Object;)V");
+            report(code, "timesPool", "(Ljava/lang/Object;)V");
         }
     }
 
     private static void enter(MetricCode code, Timeout timeout) {
         if (timeout == Timeout.CONVERTED) {
-            tell(code, "enters", "()V");
+            report(code, "enters", "()V");
             return;
         }
         MethodVisitor mv = code.visitor();
@@ -42,7 +42,7 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
         int end = parameterSlots(code);
         mv.visitVarInsn(Opcodes.LLOAD, end - (withNanos ? 3 : 2)); // timeout
         if (timeout != Timeout.MILLIS) {
-            tell(code, timeout == Timeout.NANOS ? "enters" : "entersUntil", "(J)V");
+            report(code, timeout == Timeout.NANOS ? "enters" : "entersUntil", "(J)V");
             return;
         }
         if (withNanos) {
@@ -50,7 +50,7 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
         } else {
             code.push(0); // millis, 0
         }
-        tell(code, "entersMillis", "(JI)V");
+        report(code, "entersMillis", "(JI)V");
     }
 
     private static int parameterSlots(MetricCode code) {
@@ -63,16 +63,16 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
         super.beforeCall(code, call);
         MethodVisitor mv = code.visitor();
         if (call.name().equals("<init>") && call.owner().endsWith("TimeoutException")) {
-            tell(code, "createsException", "()V");
+            report(code, "createsException", "()V");
         } else if (parksTimer(call)) {
             mv.visitInsn(Opcodes.DUP2); // nanos, nanos
-            tell(code, "callsNative", "(J)V");
+            report(code, "callsNative", "(J)V");
         } else if (code.name().equals("doSelect") && call.is("processEvents", "(LIL)I")) {
             // a selector that was woken up selects no key either, but it has an event
             code.saveOperands(call);
             code.pushOperand(1); // events
             mv.visitInsn(Opcodes.I2L); // events
-            tell(code, "result", "(J)V");
+            report(code, "result", "(J)V");
         }
     }
 
@@ -83,12 +83,12 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
             count(code, "DelayScheduler", TIMEOUTS, "nativeReturned", "");
         } else if (convertsTimeout(code, call)) {
             code.visitor().visitInsn(Opcodes.DUP2); // nanos, nanos
-            tell(code, "converted", "(J)V");
+            report(code, "converted", "(J)V");
         } else if (code.name().equals("doSelect") && call.is("poll", "(JII)I")) {
             // the poll selector does not pass its number of events on to processEvents
             code.visitor().visitInsn(Opcodes.DUP); // events, events
             code.visitor().visitInsn(Opcodes.I2L); // events, events
-            tell(code, "result", "(J)V");
+            report(code, "result", "(J)V");
         }
     }
 
@@ -110,10 +110,10 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
             return;
         }
         if (thrown) {
-            tell(code, "thrown", "()V");
+            report(code, "thrown", "()V");
         } else if (method.get().outcome == Outcome.EXCEPTION) {
             code.visitor().visitInsn(Opcodes.LCONST_1); // success
-            tell(code, "result", "(J)V");
+            report(code, "result", "(J)V");
         } else if (method.get().outcome == Outcome.RESULT) {
             reportResult(code);
         }
@@ -128,7 +128,7 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
         if (result.getSort() <= Type.INT) {
             mv.visitInsn(Opcodes.I2L); // result, result
         }
-        tell(code, "result", result.getSort() >= Type.ARRAY ? "(Ljava/lang/Object;)V" : "(J)V");
+        report(code, "result", result.getSort() >= Type.ARRAY ? "(Ljava/lang/Object;)V" : "(J)V");
     }
 
     private Optional<TimedMethod> timed(MetricCode code) {

@@ -13,7 +13,7 @@ class NativeWaitEmitter implements MetricEmitter {
     public void beforeCall(MetricCode code, Call call) {
         if (mayWait(call)) {
             code.visitor().visitInsn(Opcodes.DUP2); // millis, millis
-            tell(code, "callsNativeMillis", "(J)V"); // millis
+            report(code, "callsNativeMillis", "(J)V"); // millis
         }
     }
 
@@ -33,7 +33,7 @@ class NativeWaitEmitter implements MetricEmitter {
                 && call.descriptor().equals("(J)V");
     }
 
-    static void tell(MetricCode code, String method, String descriptor) {
+    static void report(MetricCode code, String method, String descriptor) {
         code.visitor().visitMethodInsn(Opcodes.INVOKESTATIC, TIMEOUTS, method, descriptor, false);
     }
 

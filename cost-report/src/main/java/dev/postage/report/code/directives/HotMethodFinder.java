@@ -231,11 +231,11 @@ public final class HotMethodFinder {
             return Stream.of(method);
         }
         MainCode.Target target = new MainCode.Target(method.type().name, method.node().name, method.node().desc);
-        return code.implementations(target).stream().flatMap(this::behindBridge);
+        return code.implementations(target).stream().flatMap(this::bridgeTargets);
     }
 
     /** Replaces a bridge method, which is not counted, with the method that it calls. */
-    private Stream<MainCode.Method> behindBridge(MainCode.Method method) {
+    private Stream<MainCode.Method> bridgeTargets(MainCode.Method method) {
         return (method.node().access & Opcodes.ACC_BRIDGE) == 0
                 ? Stream.of(method)
                 : code.calleesOf(method).filter(callee -> callee.node().name.equals(method.node().name));

@@ -67,7 +67,7 @@ final class BuildWatcher implements AutoCloseable {
         String place;
         try {
             readNewFacts();
-            place = slowTests.look().map(test -> "in " + test).orElse(running);
+            place = slowTests.poll().map(test -> "in " + test).orElse(running);
             if (++polls % (1 + reports.size() / LISTED_PER_POLL) == 0) {
                 reportFolders.forEach(this::findReports);
             }

@@ -19,21 +19,21 @@ import java.util.regex.Pattern;
  */
 final class SlowTests {
     /** A test is slow once this many polls in a row have found it running. */
-    private static final int LOOKS = 4;
+    private static final int POLLS = 4;
 
     private static final Pattern PROCESS_ID = Pattern.compile("\\d{1,18}");
 
     private final File folder;
     private Map<File, Observation> latest = Map.of();
 
-    private record Observation(String test, int looks) {}
+    private record Observation(String test, int polls) {}
 
     SlowTests(Path folder) {
         this.folder = folder.toFile();
     }
 
     /** Reads the files again, and returns the slow test that has been running longest. */
-    Optional<String> look() throws IOException {
+    Optional<String> poll() throws IOException {
         Map<File, Observation> found = new HashMap<>();
         File[] files = folder.listFiles();
         for (File file : files == null ? new File[0] : files) {
@@ -42,13 +42,13 @@ final class SlowTests {
             String test = text.lines().findFirst().orElse("");
             Observation before = latest.getOrDefault(file, new Observation(test, 0));
             if (!test.isEmpty() && isRunning(file)) {
-                found.put(file, new Observation(test, before.test.equals(test) ? before.looks + 1 : 1));
+                found.put(file, new Observation(test, before.test.equals(test) ? before.polls + 1 : 1));
             }
         }
         latest = found;
         return found.values().stream()
-                .filter(observation -> observation.looks >= LOOKS)
-                .max(Comparator.comparingInt(Observation::looks))
+                .filter(observation -> observation.polls >= POLLS)
+                .max(Comparator.comparingInt(Observation::polls))
                 .map(observation -> ShortNames.withoutPackage(observation.test));
     }
 

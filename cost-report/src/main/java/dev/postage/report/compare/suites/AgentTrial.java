@@ -28,7 +28,7 @@ final class AgentTrial {
         /** The failures come back without the agent. */
         PROJECT,
         /** The failures do not come back with the agent. */
-        CHANCE
+        FLAKY
     }
 
     private final SuiteCounter copy;
@@ -83,7 +83,7 @@ final class AgentTrial {
         }
         BuildResult with = withAgent(Set.of());
         if (!holdsForEnough(test -> fails(with, test))) {
-            return Cause.CHANCE;
+            return Cause.FLAKY;
         }
         return isProof(with, withoutAgent(Set.of())) ? Cause.AGENT : Cause.PROJECT;
     }

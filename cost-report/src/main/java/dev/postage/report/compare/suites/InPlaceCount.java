@@ -21,7 +21,7 @@ public final class InPlaceCount {
     /** Each run ends at another module whose tests fail with the agent. The run after these has no agent at all. */
     private static final int MAX_COUNTED_RUNS = 2;
 
-    private static final String BY_CHANCE =
+    private static final String PROBABLY_FLAKY =
             ". It did not fail again with the agent, so it is probably flaky. Fix it, or run the job again";
 
     private final Runs own;
@@ -112,8 +112,8 @@ public final class InPlaceCount {
         if (cause == AgentTrial.Cause.AGENT) {
             return State.AGENT_AT_FAULT;
         }
-        if (cause == AgentTrial.Cause.CHANCE) {
-            verdict.require(BY_CHANCE);
+        if (cause == AgentTrial.Cause.FLAKY) {
+            verdict.require(PROBABLY_FLAKY);
         }
         plain = trial.plain();
         return State.SETTLED;

@@ -151,7 +151,7 @@ final class Classifier {
 
     /** Whether a method has this shape, which is linear or logarithmic, however large the constant cost around it. */
     private boolean shows(Shape shape) {
-        double chance = Math.max(evidence.grain(), 4 * largestFall());
+        double tolerance = Math.max(evidence.grain(), 4 * largestFall());
         boolean linear = shape.equals(Shape.LINEAR);
         // Among thousands of noisy methods, one may take three equal steps, which is all that a logarithm does.
         boolean trustsExact = linear || largestFall() == 0;
@@ -159,7 +159,7 @@ final class Classifier {
                 part -> trustsExact && part.misfit(shape) < Series.EXACT && part.coefficient(shape) >= 1;
         Predicate<Series> rough =
                 part -> part.misfit(shape) < Math.min(0.3, part.misfit(linear ? Shape.LOGARITHMIC : Shape.LINEAR) / 2)
-                        && part.value(3) - part.value(0) > Math.max(chance, part.value(3) / 10);
+                        && part.value(3) - part.value(0) > Math.max(tolerance, part.value(3) / 10);
         return parts.stream().anyMatch(exact.or(rough));
     }
 

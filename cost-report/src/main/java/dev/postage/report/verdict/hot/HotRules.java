@@ -117,7 +117,7 @@ public final class HotRules {
             "not repeated",
             "Its growth must show again in a second run of both commits, and be " + SPREADS
                     + " times as large as the difference between two runs of either.",
-            HotRules::mayBeChance);
+            HotRules::mayBeNoise);
 
     /** What these rules allow does not count as growth at all. */
     static final List<Rule<Growth>> NO_GROWTH = List.of(FEW_STRAYS, FIRST_USE);
@@ -251,7 +251,7 @@ public final class HotRules {
                 .anyMatch(limit -> growth.sample.check(limit).fails());
     }
 
-    private static boolean mayBeChance(Runs runs) {
+    private static boolean mayBeNoise(Runs runs) {
         double spread = Math.max(
                 distance(runs.first.actual(), runs.second.actual()),
                 distance(runs.first.before().orElseThrow(), runs.second.before().orElseThrow()));
