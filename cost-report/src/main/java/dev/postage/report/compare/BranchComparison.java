@@ -60,7 +60,10 @@ record BranchComparison(SideMeter meter, CommitOptions options, List<Path> outpu
         }
     }
 
-    /** Whatever keeps Postage from comparing, the user gets their build, and only that can end with a failure. */
+    /**
+     * Compares in the user's own build. That build runs even if Postage cannot compare, and only it can end with a
+     * failure.
+     */
     private Result compareInPlace(BaseChoice choice, Findings findings, String setupHelp)
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
         InPlaceBuild own = new InPlaceBuild(

@@ -34,7 +34,7 @@ public final class CountingSwitch extends ClassVisitor {
         super(Opcodes.ASM9, next);
     }
 
-    /** Returns the class file with the fields if it is the one that gets them, and otherwise as it is. */
+    /** Adds the fields if the class is {@link #OWNER}, and returns any other class file unchanged. */
     public static byte[] addTo(String className, byte[] classFile) {
         if (!className.equals(OWNER)) {
             return classFile;

@@ -8,7 +8,7 @@ import java.util.Arrays;
 public final class OffsetIntMap {
     private static final int FEW = 64;
 
-    /** One more than the number; 0 where there is none. */
+    /** For each offset, the value plus one; 0 if there is none. */
     private int[] numbers = new int[FEW];
 
     public void put(int offset, int number) {

@@ -48,7 +48,7 @@ public abstract class ClockCalls {
             this.className = className;
         }
 
-        /** Computed lazily, because few classes read the clock. */
+        /** Returns how this class uses the time. Computed lazily, because few classes read the clock. */
         private ClockUse use() {
             if (known == null) {
                 known = ClockUse.of(className);

@@ -76,17 +76,17 @@ enum ClockUse {
         return Libraries.isTimer(className) ? TIMER : WORK;
     }
 
-    /** Whether it is a class of the JDK or the test runner, rather than of the program. */
+    /** Whether this use is that of a class of the JDK or the test runner, rather than of the program. */
     boolean ofJdk() {
         return this == DATE || this == PASSING || this == INTERNAL;
     }
 
-    /** Whether it needs time that really passes, rather than the current thread's own. */
+    /** Whether this use needs real elapsed time, rather than the current thread's virtual time. */
     boolean passes() {
         return this == TIMER || this == PASSING;
     }
 
-    /** Whether the call gives the present date, or an object that holds it. */
+    /** Whether the call returns the current date, or an object that holds it. */
     static boolean returnsDate(String owner, String name, String descriptor) {
         return switch (owner) {
             case "java/util/Date", "java/util/GregorianCalendar" -> name.equals("<init>") && descriptor.equals("()V");

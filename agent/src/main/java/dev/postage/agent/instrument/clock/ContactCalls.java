@@ -16,7 +16,7 @@ import net.bytebuddy.jar.asm.Opcodes;
 public final class ContactCalls extends MethodVisitor {
     private static final String CONTACTS = "dev/postage/agent/boot/PostageContacts";
 
-    /** Subject, number and event, or a mask in the place of the event. */
+    /** The stack slots that the added code needs: a subject, a number, and an event or a mask. */
     private static final int STACK = 3;
 
     private static final int NONE = -1;

@@ -6,10 +6,13 @@ import dev.postage.agent.library.Libraries;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Emits the calls around each message in a method that handles polled messages. Its counters change in mid-method there. */
+/**
+ * Emits the calls around each message in a method that handles polled messages. Such a method switches its counters at
+ * each message.
+ */
 public final class MessageLoopCalls {
 
-    /** Stands for any queue as the source of a message, because the queue itself may lie below other operands. */
+    /** Represents any queue as the source of a message, because the queue itself may lie below other operands. */
     private static final String QUEUE = "queue";
 
     private final MethodVisitor mv;

@@ -13,7 +13,7 @@ public enum NativeAllocation {
     NONE,
     /** {@code clone} of an array, {@code Object.clone} itself, an instance made by Unsafe. */
     ONE,
-    /** {@code Array.newInstance} and its kin, which may make arrays in arrays. */
+    /** {@code Array.newInstance} and similar methods, which may create nested arrays. */
     ARRAYS,
     /** {@code clone} that is {@code Object.clone} unless a class overrides it. */
     CLONE;

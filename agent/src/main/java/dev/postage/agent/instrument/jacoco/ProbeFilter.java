@@ -4,7 +4,7 @@ import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Hides the code that {@link ProbeMarker} has marked from a visitor. A method without marks passes unchanged. */
+/** Hides from a visitor the code that {@link ProbeMarker} has marked. A method without marked code passes unchanged. */
 public final class ProbeFilter extends MethodVisitor {
     private final MethodVisitor counting;
     private final MethodVisitor writer;

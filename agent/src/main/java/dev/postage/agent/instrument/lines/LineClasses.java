@@ -20,7 +20,7 @@ public final class LineClasses {
      *
      * @param names the classes to count by source line, as for {@link ClassPrefixes}
      * @param changedFiles the names of the source files whose calls are totalled
-     * @param byLine whether those of all files are
+     * @param byLine whether the calls of all files are totalled
      */
     public LineClasses(List<String> names, Set<String> changedFiles, boolean byLine) {
         this.byLine = byLine;

@@ -23,7 +23,7 @@ public final class ClassMetrics {
     /** By metric; null for a metric that leaves the class alone. */
     private final MetricEmitter[] emitters;
 
-    /** The indexes and labels of the others. */
+    /** The indexes and labels of the metrics that add code to the class. */
     private final String identity;
 
     private ClassMetrics(MetricEmitter[] emitters, String identity) {
@@ -32,7 +32,7 @@ public final class ClassMetrics {
     }
 
     /**
-     * Shows a class to the metrics.
+     * Asks each metric for its emitter for a class.
      *
      * @param className internal name with slashes
      * @throws InstrumentationException if a metric cannot read the class file
@@ -62,10 +62,11 @@ public final class ClassMetrics {
     }
 
     /**
-     * The bytes by which the class cache knows the class: the class file, followed by the options that affect only this class. So one
-     * cache serves runs with different metrics and delivery points, and only the affected classes are instrumented again.
+     * The bytes by which the class cache knows the class: the class file, followed by the options that affect only this
+     * class. So one cache serves runs with different metrics and delivery points, and only the affected classes are
+     * instrumented again.
      *
-     * @param options those besides the metrics; empty if there are none
+     * @param options the options other than the metrics; empty if there are none
      */
     public byte[] cacheKey(byte[] classFile, String options) {
         if (emitters.length == 0 && options.isEmpty()) {

@@ -50,7 +50,7 @@ public final class MethodMetrics {
         return method.visited || method.sites.methodSlots() > 1;
     }
 
-    /** To be told the operands of an instruction, after {@link #beforeInstruction}. */
+    /** Returns the tracker that must be given each instruction's operands, after {@link #beforeInstruction}. */
     public ReferenceNames references() {
         return method.references;
     }

@@ -24,7 +24,7 @@ public final class MetricCode {
         this.requested = requested;
     }
 
-    /** Takes the emitted instructions. */
+    /** Returns the visitor that receives the emitted instructions. */
     public MethodVisitor visitor() {
         method.visited = true;
         return mv;
@@ -126,7 +126,10 @@ public final class MetricCode {
         method.operands.push(mv, index);
     }
 
-    /** Stack: ... -> ..., int; the index of an item of one metric. That of the other follows it, if only this method is used for both. */
+    /**
+     * Stack: ... -> ..., int; the index of an item of one metric. The index of the second metric's item follows it,
+     * provided that both are only allocated through this method.
+     */
     public void pushAdjacentSlots(BuiltInMetric first, BuiltInMetric second, String item) {
         push(method.slot(first.number(), item));
         method.slot(second.number(), item);

@@ -8,7 +8,7 @@ import net.bytebuddy.jar.asm.Type;
  * code in order and ignores jumps, which is enough for the ways in which compilers load a lock.
  */
 public final class ReferenceNames {
-    /** Later variables are not followed. */
+    /** The number of local variables that are tracked. */
     private static final int VARIABLES = 32;
 
     private final Source[] variables = new Source[VARIABLES];

@@ -42,7 +42,7 @@ public record DeliveryPoint(String internalName, String method) {
         return false;
     }
 
-    /** Whether it stands for all methods with an annotation. */
+    /** Whether this selects all methods with an annotation. */
     public boolean isAnnotation() {
         return method.isEmpty();
     }

@@ -17,7 +17,7 @@ public final class InvocationCalls {
         CounterCalls.call(mv, INVOCATIONS, "oneTimeBegins", "()V");
     }
 
-    /** Stack: unchanged; it is left. */
+    /** Stack: unchanged; that one-time method is left. */
     static void oneTimeEnds(MethodVisitor mv) {
         CounterCalls.call(mv, INVOCATIONS, "oneTimeEnds", "()V");
     }
@@ -42,7 +42,7 @@ public final class InvocationCalls {
         CounterCalls.call(mv, MeteredClass.SCAFFOLDING, "setUpBegins", "(Ljava/lang/Object;IIZ)V"); // (empty)
     }
 
-    /** Stack: unchanged; it ends. */
+    /** Stack: unchanged; a set-up method ends. */
     static void setUpEnds(MethodVisitor mv, boolean thrown) {
         CounterCalls.push(mv, thrown ? 1 : 0); // thrown
         CounterCalls.call(mv, MeteredClass.SCAFFOLDING, "setUpEnds", "(Z)V"); // (empty)

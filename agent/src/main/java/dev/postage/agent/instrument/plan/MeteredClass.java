@@ -20,7 +20,7 @@ public final class MeteredClass {
     /** The type of a leaf's {@linkplain MethodPlan#threadLocal added local}. */
     public static final String THREAD = "dev/postage/agent/boot/PostageThread";
 
-    /** No constant, because the build only relocates whole names. */
+    /** Computed rather than a literal, because the build only relocates whole names. */
     private static final String THREAD_DESCRIPTOR = Type.getObjectType(THREAD).getDescriptor();
 
     private static final String LOG_ENDS = "logEnds";
@@ -38,7 +38,10 @@ public final class MeteredClass {
         owners = new LambdaOwners(classFile);
     }
 
-    /** Empty for a method that only forwards calls, runs once, or cannot report an exception. */
+    /**
+     * The row that meters a method; empty for a method that only forwards calls, runs once, or cannot report an
+     * exception.
+     */
     public Optional<Row> rowOf(MethodPlan plan) {
         boolean runsOnce = plan.name().equals("<clinit>") && detail != Detail.TESTS;
         if (plan.direct() || runsOnce || (plan.access() & Opcodes.ACC_BRIDGE) != 0) {
@@ -211,7 +214,10 @@ public final class MeteredClass {
             }
         }
 
-        /** The set-up of a class keeps all its state in static fields. */
+        /**
+         * Whether this method may start something once for all tests. The set-up of a class does not qualify, because
+         * it keeps all its state in static fields.
+         */
         private boolean mayStartOnce() {
             boolean ofClass = (plan.access() & Opcodes.ACC_STATIC) != 0 && isSetUp(plan, /* declaresTests= */ true);
             return detail == Detail.TESTS && !ofClass;

@@ -153,7 +153,7 @@ public final class MethodCallbacks {
         }
     }
 
-    /** Has the method totalled with its callees. To be called before any code is emitted. */
+    /** Meters the method, so that its cost includes its callees. Call this before any code is emitted. */
     public void meterIn(MeteredClass type, boolean declaresTests) {
         meter = type.rowOf(plan);
         mainCode = meter.isPresent() && type.isMainCode();
@@ -183,7 +183,7 @@ public final class MethodCallbacks {
         }
     }
 
-    /** Has the next call totalled too, if the site is one. */
+    /** Meters the next call too, if the site is a call. */
     public void meterCall(SourceSite site) {
         if (meter.isPresent() && !site.callee().isEmpty()) {
             meteredCall = Optional.of(meter.get().call(site));

@@ -96,7 +96,7 @@ public final class MethodPlan {
         return slot;
     }
 
-    /** Whether objects it creates are all that is counted. */
+    /** Whether only the objects that the method creates are counted. */
     public boolean objectsOnly() {
         return objectsOnly;
     }

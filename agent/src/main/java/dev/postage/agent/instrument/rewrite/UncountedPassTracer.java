@@ -49,7 +49,10 @@ public final class UncountedPassTracer extends ClassVisitor {
     }
 
     private final class Passes extends MethodVisitor {
-        /** Not a set, because hashing a label would use up one of the program's identity hash codes. */
+        /**
+         * The labels seen so far. This is not a set, because hashing a label would use up one of the program's identity
+         * hash codes.
+         */
         private final List<Label> visited = new ArrayList<>();
 
         Passes(MethodVisitor next) {

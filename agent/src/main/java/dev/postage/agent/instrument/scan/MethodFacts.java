@@ -26,19 +26,19 @@ public final class MethodFacts {
     /** Whether some instruction can throw. */
     public boolean throwing;
 
-    /** How many of its instructions are calls. */
+    /** How many of the method's instructions are calls. */
     public int calls;
 
     /** Whether the method calls, allocates or locks, other than on a straight path to a {@code throw}. */
     boolean busy;
 
-    /** How many of its instructions call {@code System.nanoTime}. */
+    /** How many of the method's instructions call {@code System.nanoTime}. */
     public int nanoTimeCalls;
 
     /** Whether the method creates an object. */
     public boolean creating;
 
-    /** The type of polled message to which it casts an object; null if there is none. */
+    /** The type of polled message to which the method casts an object; null if there is none. */
     public String messageType;
 
     /** Whether local 0 is written to, so that it may no longer be {@code this}. */
@@ -59,7 +59,7 @@ public final class MethodFacts {
     /** Whether the method has stack map frames; only checked for version 50, where they are optional. */
     public boolean framed;
 
-    /** Whether the JDK makes the compilers inline it. */
+    /** Whether the JDK makes the compilers inline the method. */
     boolean forcedInline;
 
     /** The bits of its instruction mix. */

@@ -169,7 +169,7 @@ public final class LazyInitialisers {
                 .collect(Collectors.groupingBy(ValueFlow::siteOf, HashMap::new, Collectors.counting()));
     }
 
-    /** The fields that some code and its direct callees access in one way. */
+    /** The fields that some code and its direct callees either write or read. */
     private Stream<String> withCallees(List<AbstractInsnNode> code, Body body, boolean written) {
         Stream<String> below = bodies(callees(code)).flatMap(each -> fields(each.flow.code(), each, written));
         return Stream.concat(fields(code, body, written), below);

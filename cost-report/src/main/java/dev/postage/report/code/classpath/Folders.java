@@ -21,7 +21,7 @@ final class Folders {
 
     private Folders() {}
 
-    /** The files and folders directly in it, sorted. */
+    /** The files and folders directly in a folder, sorted. */
     public static List<Path> children(Path folder) {
         try (Stream<Path> children = Files.list(folder)) {
             return children.sorted().toList();
@@ -30,14 +30,14 @@ final class Folders {
         }
     }
 
-    /** The jars directly in it, sorted. */
+    /** The jars directly in a folder, sorted. */
     static List<Path> jars(Path folder) {
         return children(folder).stream()
                 .filter(file -> name(file).toLowerCase(Locale.ROOT).endsWith(".jar"))
                 .toList();
     }
 
-    /** The binary names of the classes that a JVM can load from it. */
+    /** The binary names of the classes that a JVM can load from a folder. */
     static Set<String> classes(Path root) {
         Set<String> classes = new HashSet<>();
         Deque<Path> folders = new ArrayDeque<>(List.of(root));
@@ -70,7 +70,10 @@ final class Folders {
                 .replace(file.getFileSystem().getSeparator(), ".");
     }
 
-    /** A class file has its name in the constant pool, after the name's length. This holds for all versions of the format. */
+    /**
+     * Whether a class file declares a class of this name. A class file has its name in the constant pool, after the
+     * name's length. This holds for all versions of the format.
+     */
     private static boolean declares(Path file, String className) {
         byte[] name = className.replace('.', '/').getBytes(StandardCharsets.UTF_8);
         String constant = "" + (char) (name.length >> 8) + (char) (name.length & 0xff)

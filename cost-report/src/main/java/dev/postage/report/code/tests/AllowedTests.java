@@ -60,7 +60,7 @@ public record AllowedTests(TestCodeUse base, Set<String> kept, Set<String> gone)
         }
     }
 
-    /** Makes the code throw that the base did not run. That is all that the classes of any other module need. */
+    /** Makes the code that the base did not run throw. The classes of other modules need nothing more. */
     void guard(Collection<ClassNode> classes, TestFrameworks frameworks) {
         Set<String> testClasses = Stream.concat(kept.stream(), gone.stream())
                 .map(test -> test.substring(0, test.lastIndexOf('.')).replace('.', '/'))
@@ -78,7 +78,10 @@ public record AllowedTests(TestCodeUse base, Set<String> kept, Set<String> gone)
         }
     }
 
-    /** A test that is gone but is not a method of its class cannot be removed, so that class must not run at all. */
+    /**
+     * Whether a test class may run. A test that is gone but is not a method of its class cannot be removed, so that
+     * class must not run at all.
+     */
     private boolean mayRun(ClassNode type, boolean hasRefusedTests, TestFrameworks frameworks) {
         String outer = CompiledClass.topLevel(nameOf(type));
         Set<String> methods = methodsOf(type, frameworks).stream()
@@ -123,7 +126,10 @@ public record AllowedTests(TestCodeUse base, Set<String> kept, Set<String> gone)
                         || packageOf(owner).equals(packageOf(type)));
     }
 
-    /** A call that throws leaves the rest of the method as it is, so its stack map and its test data stay valid. */
+    /**
+     * Makes a method throw at its start. A call that throws leaves the rest of the method unchanged, so its stack map
+     * and its test data stay valid.
+     */
     private static void refuse(MethodNode method) {
         MethodNode start = new MethodNode();
         start.visitInsn(Opcodes.ACONST_NULL);

@@ -85,7 +85,10 @@ record EqualData(SuiteCounter base, SuiteCounter now, Findings findings) {
                         .anyMatch(change -> !change.ofTests());
     }
 
-    /** A test that fails only with the fixed seeds must not look deleted. */
+    /**
+     * Adds the rows that the seeded run lacks, because a test that fails only with the fixed seeds must not look
+     * deleted.
+     */
     private static SuiteCost withLostRows(SuiteCost seeded, ModuleVerdict first) {
         Map<MethodKey, TestCost> rows = new TreeMap<>();
         Stream.concat(first.judge().suite().tests().stream(), seeded.tests().stream())

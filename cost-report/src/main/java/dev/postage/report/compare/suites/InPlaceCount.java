@@ -40,7 +40,7 @@ public final class InPlaceCount {
         NOT_BUILT,
         /** Tests have failed in the latest run, and all of them had the agent. */
         AGENT_SUSPECTED,
-        /** A trial has shown that they fail only with the agent. */
+        /** A trial has shown that the tests fail only with the agent. */
         AGENT_AT_FAULT,
         /** The latest run is final, whether or not it has passed. */
         SETTLED
