@@ -169,11 +169,20 @@ final class JsonMixIns {
             @JsonProperty("waiverReason") Waiver reason,
             @JsonProperty("waiver") String sentence) {}
 
-    private interface TestCheckShape {
-        @JsonUnwrapped
-        @JsonDeserialize(using = WaiverDeserializer.class)
-        Optional<Waiver.Granted> waiver();
-    }
+    private record TestCheckShape(
+            String name,
+            String descriptor,
+            Measure measure,
+            LimitCheck.Outcome outcome,
+            Amount actual,
+            Optional<Amount> baseline,
+            Optional<Allowance> allowed,
+            Optional<Limit> limit,
+
+            @JsonUnwrapped @JsonDeserialize(using = WaiverDeserializer.class)
+            Optional<Waiver.Granted> waiver,
+
+            Optional<Amount> lastSaved) {}
 
     @JsonSerialize(converter = ToDocument.class)
     @JsonDeserialize(converter = ToResult.class)
