@@ -94,7 +94,10 @@ public final class BenchmarkMain {
         }
     }
 
-    /** All batches but the last are warm-up iterations, because JMH keeps the results of the others, which would look like a leak. */
+    /**
+     * Sets the number of iterations and their batch size. All batches but the last are warm-up iterations, because JMH
+     * keeps the results of the others, which would look like a leak.
+     */
     private void repeat(int deliveries, int batch) throws ReflectiveOperationException {
         set("warmupIterations", int.class, batch == 0 ? 0 : deliveries - 1);
         set("warmupBatchSize", int.class, Math.max(1, batch));

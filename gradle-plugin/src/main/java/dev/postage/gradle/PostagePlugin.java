@@ -133,7 +133,7 @@ public final class PostagePlugin implements Plugin<Project> {
         ReportedResults.attach(test, settings.getResults(), report(test));
     }
 
-    /** Each task has its own folder, so that Gradle can track, cache and restore it. */
+    /** A task's results folder. Each task has its own folder, so that Gradle can track, cache and restore it. */
     static Provider<Directory> results(Task task) {
         return task.getProject().getLayout().getBuildDirectory().dir("postage/" + task.getName());
     }

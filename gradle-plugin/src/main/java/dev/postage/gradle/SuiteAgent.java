@@ -39,7 +39,10 @@ final class SuiteAgent implements CommandLineArgumentProvider {
         this.stackSize = StackSize.option(String.valueOf(test.getJvmArgs()));
     }
 
-    /** In Gradle 7, a task without a toolchain has no launcher, and runs its own executable or else Gradle's JDK. */
+    /**
+     * The JDK that a test task runs on. In Gradle 7, a task without a toolchain has no launcher, and runs its own
+     * executable or else Gradle's JDK.
+     */
     private static Provider<File> jdkOf(Test test) {
         Provider<File> withoutLauncher = test.getProject()
                 .provider(test::getExecutable)

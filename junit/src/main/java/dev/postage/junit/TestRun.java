@@ -44,7 +44,10 @@ final class TestRun implements CloseableResource, AutoCloseable {
         }
     }
 
-    /** The mocking agent is copied there, and the JVM ends an agent's path at its first equals sign. */
+    /**
+     * A writable temporary folder whose path has no equals sign. The mocking agent is copied there, and the JVM ends an
+     * agent's path at its first equals sign.
+     */
     private static Path temporaryFolder() {
         String usual = System.getProperty("java.io.tmpdir");
         return Stream.of(usual, "/tmp", System.getProperty("user.home"))

@@ -43,7 +43,10 @@ final class CacheFile {
         this(path, LARGEST);
     }
 
-    /** The constant is an {@code int} on JDK 17 and a {@code long} on 25, so no class file can refer to both. */
+    /**
+     * Reads {@code Unsafe.ARRAY_BYTE_BASE_OFFSET} by reflection. The constant is an {@code int} on JDK 17 and a
+     * {@code long} on 25, so no class file can refer to both.
+     */
     private static long firstByteOffset() {
         for (Field field : Unsafe.class.getDeclaredFields()) {
             if (field.getName().equals("ARRAY_BYTE_BASE_OFFSET")) {

@@ -45,7 +45,10 @@ final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
         Ballast.allocate(0);
     }
 
-    /** An unusable file is ignored silently: that only costs time, and whoever put it there has already checked it. */
+    /**
+     * Opens an earlier cache file, if there is one. An unusable file is ignored silently: that only costs time, and
+     * whoever put it there has already checked it.
+     */
     static Optional<FileClassCache> earlier(Path file, String cacheKey) {
         if (!Files.exists(file)) {
             return Optional.empty();

@@ -127,7 +127,10 @@ public final class ContactTracker {
         }
     }
 
-    /** A reflective call is not instrumented and returns the real date, so every other call has to return it as well. */
+    /**
+     * Handles a reflective look-up of {@code currentTimeMillis}. A reflective call is not instrumented and returns the
+     * real date, so every other call has to return it as well.
+     */
     private void looksUp(Object name) {
         if ("currentTimeMillis".equals(name)) {
             if (!reasons.contains("reflection")) {

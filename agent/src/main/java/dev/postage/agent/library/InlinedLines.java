@@ -76,7 +76,7 @@ public final class InlinedLines {
         return folder.concat(name);
     }
 
-    /** An entry is {@code line#file[,repeats]:first[,increment]}. */
+    /** Adds an entry of the form {@code line#file[,repeats]:first[,increment]}. */
     private void addRange(String entry, Map<Integer, String> files, boolean advance) {
         int colon = entry.indexOf(':');
         if (colon > 0) {

@@ -53,7 +53,10 @@ public final class AgentCompilation {
         return ("[" + readers + ", " + boot + ", " + others + "]").replace('\'', '"');
     }
 
-    /** One pattern for the root package would also match counted code in other packages below it. */
+    /**
+     * A pattern for each of the agent's packages. One pattern for the root package would also match counted code in
+     * other packages below it.
+     */
     private static String ownClasses(String sign) {
         StringBuilder patterns = new StringBuilder();
         for (String name : ClassFilter.PACKAGES) {

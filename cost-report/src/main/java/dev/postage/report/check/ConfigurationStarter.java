@@ -148,7 +148,7 @@ public final class ConfigurationStarter {
                 && one.rules().inside().equals(other.rules().inside());
     }
 
-    /** All scenarios of a file have the same N. */
+    /** The number of messages for a new scenario. All scenarios of a file have the same N. */
     private static MessageCount messages(Configuration configuration, Optional<Long> given) {
         long messages = configuration.defaults().messages();
         if (given.isPresent() && given.get() != messages) {

@@ -156,7 +156,10 @@ public record Gate(
         return writer.write(report, runs.timed ? timings(engine, job.plans(), report) : List.of(), benchmarks);
     }
 
-    /** Each service is counted by itself, and an early table must have all rows. */
+    /**
+     * What prints an early table, if one can be shown. Each service is counted by itself, and an early table must have
+     * all rows.
+     */
     private Optional<Consumer<Report>> preview(Request request) {
         boolean atOnce = request.scenarios().size() == 1
                 || request.scenarios().stream().noneMatch(each -> each.plan().isService());
@@ -168,7 +171,10 @@ public record Gate(
                 : Optional.empty();
     }
 
-    /** Only the limits on a service can still turn out to match nothing. After a failure, its results are missing anyway. */
+    /**
+     * Adds a result for each limit that matches nothing. Only the limits on a service can still turn out to match
+     * nothing. After a failure, its results are missing anyway.
+     */
     Report withUnmatchedLimits(Report report) {
         List<ScenarioResult> results = new ArrayList<>(report.results());
         if (report.judged().size() == results.size()) {

@@ -63,7 +63,7 @@ enum DelegatedCommand {
         return CommandSpec.create();
     }
 
-    /** There may be a line for each of many messages. */
+    /** Buffers the output, because there may be a line for each of many messages. */
     private static PrintStream buffered(Console console) {
         OutputStream checked = new FilterOutputStream(console.out()) {
             @Override

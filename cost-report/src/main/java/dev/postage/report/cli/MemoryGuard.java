@@ -52,7 +52,10 @@ final class MemoryGuard implements Thread.UncaughtExceptionHandler {
         }
     }
 
-    /** The serial collector throws no error while it can free a few bytes, which can last for hours. */
+    /**
+     * Watches for a heap that stays full. The serial collector throws no error while it can free a few bytes, which can
+     * last for hours.
+     */
     private static void watch(Console console) {
         try {
             // short commands end before this loads the management classes

@@ -165,7 +165,10 @@ final class ReportCommand implements Callable<Integer> {
         return report.exitCode();
     }
 
-    /** Any other first argument is an option, the number of messages, a mistaken scenario or part of a program. */
+    /**
+     * Removes and returns the first argument if it names a saved result. Any other first argument is an option, the
+     * number of messages, a mistaken scenario or part of a program.
+     */
     private Optional<Path> takeSavedResult() {
         List<String> names =
                 PositionalArguments.of(spec.commandLine(), measuring).names();

@@ -48,7 +48,10 @@ record CachedCounts(Checkout checkout, TestComparison.Branch branch, SuiteCache 
         return libraries.values().stream().flatMap(List::stream).map(Jar::file).collect(Collectors.toSet());
     }
 
-    /** A base has the libraries of the working tree if it was not built, or if only tests and documents differ. */
+    /**
+     * The libraries of a commit. A base has the libraries of the working tree if it was not built, or if only tests and
+     * documents differ.
+     */
     Map<String, List<Jar>> libraries(Commit commit) {
         return checkout.libraries(branch.changes().areTestsOrDocuments() ? branch.now() : commit)
                 .or(() -> checkout.libraries(branch.now()))

@@ -39,7 +39,7 @@ final class LabelDeserializer<T> extends ValueDeserializer<T> {
         return new LabelDeserializer<>(ANY_METRIC, MetricId::parse);
     }
 
-    /** A later release may know more causes. */
+    /** Reads causes. Unknown ones are accepted, because a later release may know more. */
     static LabelDeserializer<Cause> causes() {
         return new LabelDeserializer<>(
                 "text",

@@ -54,7 +54,9 @@ public record SecretMask(Set<String> secrets) {
         return QUERY.matcher(masked).replaceAll("$1" + HIDDEN);
     }
 
-    /** A long message may have been cut off in the middle of a secret. */
+    /**
+     * Hides the start of a secret before an ellipsis. A long message may have been cut off in the middle of a secret.
+     */
     private static void hideShortened(String text, String secret, BitSet hidden) {
         for (int end = text.indexOf("..."); end >= 0; end = text.indexOf("...", end + 1)) {
             for (int length = Math.min(end, secret.length() - 1); length > 3; length--) {

@@ -102,7 +102,7 @@ public final class HeapCap {
         return (long) (bytes * percent / 100 / MEGABYTE);
     }
 
-    /** In a container, this is the container's limit. */
+    /** The machine's memory, or the container's limit in a container. */
     private static double memoryBytes() {
         return (double)
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();

@@ -90,7 +90,7 @@ public record CallTreeRun(
         }
     }
 
-    /** A difference needs two messages, a whole run only one. */
+    /** Validates the number of messages. A difference needs two messages, a whole run only one. */
     private long checked(long messages) {
         return shape.wholeRun() && messages == 1 ? 1 : Requests.checked(messages);
     }

@@ -80,7 +80,7 @@ record ProfileNotes(ProfileReport report) {
                 + Numbers.decimal(less.abs()) + (less.signum() < 0 ? " more." : " less.");
     }
 
-    /** The JIT does not compile alike in all JVMs. */
+    /** The range of the allocated bytes over the JVMs. The JIT does not compile alike in all JVMs. */
     private static String range(List<Window> windows) {
         List<Amount> each = windows.stream()
                 .map(window -> new Amount(window.bytes(), window.messages()))

@@ -45,7 +45,7 @@ public record Amounts(
                 amount.apply(Metric.INSTRUCTIONS), amount.apply(Metric.BLOCKS), amount.apply(Metric.BYTES), extra);
     }
 
-    /** Most metrics are zero in most of a suite's thousands of tests. */
+    /** Reuses one instance for zero. Most metrics are zero in most of a suite's thousands of tests. */
     private static Amount shared(Amount amount) {
         return amount.equals(ZERO) ? ZERO : amount;
     }

@@ -18,7 +18,10 @@ import java.util.function.ToLongFunction;
  * @param findings all those of the report
  */
 record HotCoverage(HotMethod hot, List<? extends Finding> findings) {
-    /** A changed callee that its calls have missed only needs a check if it may break a limit. */
+    /**
+     * Settles which changes need a check. A changed callee that the hot method's calls have missed only needs a check
+     * if it may break a limit.
+     */
     HotMethod settled() {
         HotMethod all = withOverloads();
         List<String> changes = hot.reach().changes();

@@ -123,7 +123,10 @@ record BaselineDiff(Recorded baseline, Cost cost) {
                 .toList();
     }
 
-    /** A retained type is the same item whether or not its growth levels off. */
+    /**
+     * Renames the earlier items to match the current ones. A retained type is the same item whether or not its growth
+     * levels off.
+     */
     private static Map<String, Long> namedLike(Map<String, Long> now, Map<String, Long> before) {
         Map<String, Long> renamed = new TreeMap<>();
         before.forEach((item, total) -> {

@@ -74,7 +74,7 @@ public final class SnapshotFiles {
         }
     }
 
-    /** The agent's writer would replace a symbolic link or a pipe. */
+    /** Writes the counts through a temporary file. The agent's writer would replace a symbolic link or a pipe. */
     private static void write(RawCounts counts, Path file) throws IOException {
         Path temporary = Files.createTempFile(file.getParent(), "snapshot", ".part");
         try {

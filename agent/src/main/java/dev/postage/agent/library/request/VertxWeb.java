@@ -44,7 +44,10 @@ final class VertxWeb implements Framework {
             }
         }
 
-        /** The context's own mount point has the client's values in place of any parameters. */
+        /**
+         * Builds the mount point from the routes of the parent contexts. The context's own mount point has the client's
+         * values in place of any parameters.
+         */
         private static String mountPoint(Object context) {
             Object parent = Members.hasField(context, "inner") ? Members.field(context, "inner") : null;
             while (Members.hasField(parent, "decoratedContext")) {

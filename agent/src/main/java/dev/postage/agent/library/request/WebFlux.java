@@ -38,7 +38,10 @@ final class WebFlux implements Framework {
                 new Streams("cancel"));
     }
 
-    /** The context path is left out, because a client can choose it with {@code X-Forwarded-Prefix}. */
+    /**
+     * Sets the request's route from a pattern. The context path is left out, because a client can choose it with
+     * {@code X-Forwarded-Prefix}.
+     */
     private static void route(Call call, Object pattern) {
         call.current().route(pattern == null ? null : Routes.join(null, pattern.toString()), Request.ROUTER);
     }

@@ -209,7 +209,10 @@ enum Amount {
         BootCalls.call(code, "once", "(J)J"); // 0 or 1
     }
 
-    /** The native method does not say how much it copied. Its caller is {@code copyFile(source, attributes, ...)}. */
+    /**
+     * Pushes the size of the source file. The native method does not say how much it copied. Its caller is
+     * {@code copyFile(source, attributes, ...)}.
+     */
     private static void pushCopiedSize(MetricCode code) {
         code.visitor().visitVarInsn(Opcodes.ALOAD, (code.access() & Opcodes.ACC_STATIC) == 0 ? 2 : 1);
         BootCalls.call(code, "fileSize", "(Ljava/lang/Object;)J");

@@ -173,7 +173,10 @@ public final class SqlNormalizer {
         return follows(SqlKeywords.BEFORE_TABLE) || out.last() == '.' || lexer.at(lexer.end) == '.';
     }
 
-    /** Even among quoted names, SQLite accepts a string in double quotes where a value is expected. */
+    /**
+     * Whether a text in double quotes may be a string. Even among quoted names, SQLite accepts a string in double
+     * quotes where a value is expected.
+     */
     private boolean mayBeString() {
         if (!quotesNames) {
             return lexer.unterminated || !follows(SqlKeywords.BEFORE_ALIAS);

@@ -48,7 +48,10 @@ public final class CodecBenchmarks {
         return ExitCode.FAILED.code();
     }
 
-    /** The benchmarks are next to the jar in the release archive, and two folders further up in a source checkout. */
+    /**
+     * Finds the folder of the benchmarks. They are next to the jar in the release archive, and two folders further up
+     * in a source checkout.
+     */
     private static Path folder(Path jar) throws LaunchException {
         return Stream.of("fixtures", "../../fixtures")
                 .map(place -> jar.resolveSibling(place).resolve("target").normalize())

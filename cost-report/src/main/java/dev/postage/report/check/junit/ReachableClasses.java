@@ -57,7 +57,7 @@ final class ReachableClasses {
                 .anyMatch(name -> classes.containsKey(name) ? reached.contains(name) : !name.startsWith("java."));
     }
 
-    /** A word can name a class, one of its members, or a package to scan. */
+    /** Adds the classes that a word refers to. A word can name a class, one of its members, or a package to scan. */
     private void addNamed(String word) {
         for (int end = word.length(); end > 0; end = word.lastIndexOf('.', end - 1)) {
             add(word.substring(0, end));

@@ -71,7 +71,10 @@ public final class MethodDigester extends MethodVisitor {
                 Optional.empty());
     }
 
-    /** Most of these sets are tiny, and a large project has a million. Larger ones must keep their order. */
+    /**
+     * Saves memory for sets with at most one name. Most of these sets are tiny, and a large project has a million.
+     * Larger ones must keep their order.
+     */
     private static Set<String> compact(Set<String> names) {
         return switch (names.size()) {
             case 0 -> Set.of();

@@ -130,7 +130,7 @@ public record ClassPath(JavaArguments java, Path directory) {
                 : resolved(entry);
     }
 
-    /** An entry of a module path is a module, or a folder of modules. */
+    /** The modules in an entry of a module path, which is either a module or a folder of modules. */
     private static Stream<Path> modules(Path entry) {
         if (!Files.isDirectory(entry) || isExplodedModule(entry)) {
             return Stream.of(entry);

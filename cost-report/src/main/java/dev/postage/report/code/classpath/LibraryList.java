@@ -38,7 +38,10 @@ final class LibraryList {
                 Libraries.PACKAGES, String.join(" ", list.packages));
     }
 
-    /** A shaded jar does not say which classes came from which library. */
+    /**
+     * Adds a library from a shaded jar, guessing its classes from its group. A shaded jar does not say which classes
+     * came from which library.
+     */
     private void addShaded(CodeSource.Artifact library, List<String> classes) {
         String organisation = ClassPrefixes.organisation(library.group() + ".");
         List<String> related =

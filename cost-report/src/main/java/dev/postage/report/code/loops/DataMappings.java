@@ -41,7 +41,10 @@ public record DataMappings(Map<String, String> statements, boolean loadsInBatche
         return new DataMappings(statements, BatchSetting.isOnIn(files));
     }
 
-    /** A mapper may declare a method that it inherits, or inherit the statement. Empty if none of them has one. */
+    /**
+     * The statement of a method in these mappers. A mapper may declare a method that it inherits, or inherit the
+     * statement. Empty if none of them has one.
+     */
     String statementOf(Collection<String> mappers, String method) {
         return mappers.stream()
                 .map(type -> statements.getOrDefault(type + "#" + method, ""))

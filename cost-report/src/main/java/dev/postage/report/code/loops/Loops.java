@@ -245,7 +245,10 @@ public final class Loops {
                 : value instanceof TypeInsnNode type ? type.desc : "";
     }
 
-    /** A map's values may be lists, but each has a key, so only a lone parameter counts. */
+    /**
+     * The type of the element that a function takes. A map's values may be lists, but each has a key, so only a lone
+     * parameter counts.
+     */
     private static String elementOf(InvokeDynamicInsnNode function) {
         Type[] parameters = ((Type) function.bsmArgs[2]).getArgumentTypes();
         return parameters.length == 1 ? parameters[0].getInternalName() : "";

@@ -201,7 +201,10 @@ final class Reads {
         return all.filter(constant -> constant instanceof String || constant instanceof Type);
     }
 
-    /** A connection gets its verb in a statement of its own, so the method that sends it is searched as a whole. */
+    /**
+     * Classifies a request as a read or a write by its HTTP verb. A connection gets its verb in a statement of its own,
+     * so the method that sends it is searched as a whole.
+     */
     private Access withVerb(Access request, Site site, boolean innermost) {
         Set<Boolean> reads = verbsIn(sourcesOf(site, 1));
         if (reads.isEmpty() && innermost) {

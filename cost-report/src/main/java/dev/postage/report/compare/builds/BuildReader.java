@@ -107,7 +107,7 @@ record BuildReader(
         }
     }
 
-    /** The name of a test may include its arguments. */
+    /** Hides the secrets in a test's message and name. The name may include its arguments. */
     private Outcome withoutSecrets(Outcome test) {
         return new Outcome(
                 test.module(),

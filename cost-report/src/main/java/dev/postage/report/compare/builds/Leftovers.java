@@ -83,7 +83,10 @@ final class Leftovers {
                                                         .anyMatch(path::startsWith)));
     }
 
-    /** A copied or unpacked file may keep an old time of modification. Zero for a file that is gone. */
+    /**
+     * When a file was last changed or created. A copied or unpacked file may keep an old time of modification. Zero for
+     * a file that is gone.
+     */
     private static long changedMs(Path path) throws IOException {
         boolean unix = path.getFileSystem().supportedFileAttributeViews().contains("unix");
         try {

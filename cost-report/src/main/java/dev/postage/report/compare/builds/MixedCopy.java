@@ -62,7 +62,10 @@ record MixedCopy(List<Path> testFolders) {
                 .allMatch(lines(today).collect(Collectors.toSet())::contains);
     }
 
-    /** A table below a step is only its data, whereas each row below a heading is an example to run. */
+    /**
+     * Drops the data tables of steps from a feature file. A table below a step is only its data, whereas each row below
+     * a heading is an example to run.
+     */
     private static Stream<String> withoutStepTables(List<String> lines) {
         List<String> kept = new ArrayList<>();
         boolean belowStep = false;

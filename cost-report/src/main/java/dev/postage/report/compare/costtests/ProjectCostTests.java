@@ -170,7 +170,7 @@ public final class ProjectCostTests {
         }
     }
 
-    /** The folder may also be a module or a package of the project. */
+    /** The baseline files in a folder. The folder may also be a module or a package of the project. */
     private static List<Path> baselineFiles(Path folder) throws IOException {
         List<Path> baselines = new ArrayList<>();
         for (Path file : FileTree.files(Files.exists(folder) ? folder.toRealPath() : folder, "*.txt")) {

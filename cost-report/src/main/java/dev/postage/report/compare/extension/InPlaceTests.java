@@ -90,7 +90,10 @@ final class InPlaceTests {
         return tool.isPresent() ? Optional.of("the tests use " + tool.get()) : jvm.obstacle();
     }
 
-    /** The probes of the first two would be counted, and Postage's own tests and agent would be counted twice. */
+    /**
+     * The name of a tool that would disturb counting; empty if there is none. The probes of Jazzer and Kover would be
+     * counted, and Postage's own tests and agent would be counted twice.
+     */
     private static String disturbingTool(String libraryOrOptions) {
         if (libraryOrOptions.startsWith("com.code-intelligence:jazzer")) {
             return "Jazzer";

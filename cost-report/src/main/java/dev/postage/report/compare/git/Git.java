@@ -129,7 +129,7 @@ public record Git(Path directory, Map<String, String> variables, List<String> se
         return hashIn(text).orElseThrow(() -> new LaunchException("git " + words[0] + " printed no hash: " + text));
     }
 
-    /** Warnings may surround it. */
+    /** Finds the hash in a command's output, which may also contain warnings. */
     private static Optional<String> hashIn(String text) {
         return text.lines().filter(line -> line.matches("[0-9a-f]{40,64}")).findFirst();
     }

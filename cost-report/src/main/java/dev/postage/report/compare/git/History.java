@@ -171,7 +171,10 @@ public final class History {
         return local.getFirst();
     }
 
-    /** Only branches have copies: {@code origin/HEAD~} is unrelated to {@code HEAD~}. */
+    /**
+     * The remote branches with this name. Only branches have copies: {@code origin/HEAD~} is unrelated to
+     * {@code HEAD~}.
+     */
     private List<String> remoteCopies(String branch) throws LaunchException, InterruptedException {
         List<String> refs = repository.refs().stream().map(ref -> ref.get(1)).toList();
         return repository.mainRemotes().stream()

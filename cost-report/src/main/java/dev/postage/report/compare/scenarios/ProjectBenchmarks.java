@@ -144,7 +144,10 @@ public record ProjectBenchmarks(
         return new Candidates(module, before, after, ordered, nearest);
     }
 
-    /** The user has asked for the cases that {@code postage.yaml} lists, and for those that a limit applies to. */
+    /**
+     * The cases that must be measured. The user has asked for the cases that {@code postage.yaml} lists, and for those
+     * that a limit applies to.
+     */
     private Set<String> required(Candidates module, boolean all) {
         return module.cases().stream()
                 .map(ConfiguredScenario::name)

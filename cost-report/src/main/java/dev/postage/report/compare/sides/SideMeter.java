@@ -134,7 +134,10 @@ public record SideMeter(Session session, RunSeries series, MessageCount messages
         return new SideMeter(moved.orElse(session), series, messages, timed);
     }
 
-    /** With a delivery point one JVM is enough, as long as the segments of its run agree. */
+    /**
+     * The series with the fewest JVMs for these sizes. With a delivery point one JVM is enough, as long as the segments
+     * of its run agree.
+     */
     public static RunSeries quickestSeries(ScenarioPlan plan, List<Long> at) {
         boolean quick = plan.hasDeliveryPoint()
                 && at.size() == 3

@@ -79,7 +79,10 @@ record HotQuestion(
         return first.sample().row().map(answer.rows()::covers).orElseGet(() -> reachesCause(first, second, answer));
     }
 
-    /** A row may have taken the work over. If none has, the first run has left something that spares it. */
+    /**
+     * Whether the second run reached the cause of the first run's growth. Another row may have taken the work over. If
+     * none has, the first run has left state behind that makes the work unnecessary.
+     */
     private static boolean reachesCause(JudgedSample first, JudgedSample second, Recount.Answer answer) {
         Optional<CodeChange> cause = first.cause().filter(HotCause::measured).map(HotCause::change);
         if (cause.isEmpty() || cause.get().kind().isFile()) {

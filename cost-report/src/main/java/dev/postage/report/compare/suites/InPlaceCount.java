@@ -18,7 +18,10 @@ import java.util.function.Consumer;
  */
 public final class InPlaceCount {
 
-    /** Each run ends at another module whose tests fail with the agent. The run after these has no agent at all. */
+    /**
+     * The most runs that have the agent. Each ends at another module whose tests fail with it. The next run has no
+     * agent.
+     */
     private static final int MAX_COUNTED_RUNS = 2;
 
     private static final String PROBABLY_FLAKY =

@@ -72,7 +72,10 @@ public record SavedSuites(
                 counted.build().adjustments().notes());
     }
 
-    /** A shard may have had no tests in a module. Those that it has there now are then simply new. */
+    /**
+     * Adds an empty baseline for each module that lacks one. A shard may have had no tests in a module. Those that it
+     * has there now are then simply new.
+     */
     public SavedSuites withModulesOf(CountedSuites now) {
         Map<String, SavedSuite> all = new TreeMap<>(baselines);
         now.suites().forEach((module, suite) -> {

@@ -111,7 +111,7 @@ public record SuiteComparison(
         return verdicts;
     }
 
-    /** The root's usual label must not replace a module of the same name. */
+    /** A module's label in the report. The root's usual label must not replace a module of the same name. */
     private String label(String module) {
         String root = now.suites().containsKey("tests") ? "." : "tests";
         return module.isEmpty() ? root : module;

@@ -127,7 +127,10 @@ public record CallSites(List<Site> sites) {
             return new CallSites(List.copyOf(sites));
         }
 
-        /** A method without line numbers has no sites for its calls, so it gets one for each callee. */
+        /**
+         * The site that pays for a call. A method without line numbers has no sites for its calls, so it gets one for
+         * each callee.
+         */
         private int callerOf(CallTree.Call call) {
             int payer = payers[call.caller()];
             MethodKey method = calls.get(call.caller()).method();

@@ -53,7 +53,10 @@ public record MeasuredLine(LineCost place, MethodKey method, RecordedLine record
         return place.with(Actions.describe(heaviest), own.plus(actions));
     }
 
-    /** A baseline has no time for a line's own instructions, so each is taken to have cost what it does now. */
+    /**
+     * The growth of this line's own instructions. A baseline has no time for a line's own instructions, so each is
+     * taken to have cost what it does now.
+     */
     private Counts ownGrowth(RecordedLine before) {
         long now = recorded.instructions();
         long more = now - before.instructions();

@@ -90,7 +90,7 @@ final class CurveFitter {
         };
     }
 
-    /** A term says nothing if it is smaller than the wobble that remains. */
+    /** The size below which a term is dropped, because it is smaller than the {@link #wobble} that remains. */
     private double negligible(Series rest) {
         return Math.max(Series.EXACT * Math.abs(total.value(3)), wobble(rest));
     }

@@ -126,7 +126,10 @@ final class OneTimeWork {
                 .sum();
     }
 
-    /** A call of the project's own method has no entry, so that method stands for it. */
+    /**
+     * The entries for the calls at these sites. A call of the project's own method has no entry, so that method stands
+     * for it.
+     */
     private Stream<Entry> callsAt(Set<SourceSite> sites, List<Entry> method) {
         Predicate<Entry> wanted =
                 call -> call.site.stream().map(MethodCost::lineAndCallee).anyMatch(sites::contains);

@@ -66,7 +66,10 @@ public final class ItemWaste {
         return call.isDeclaredByProject() ? "calls " + call.use().callee() + RUNS + statement : "runs " + statement;
     }
 
-    /** A test's failure shows the way to a read, but without one the reader would have to search for it. */
+    /**
+     * A sentence that names the methods between a loop and its call. A test's failure shows the way to a read, but
+     * without one the reader would have to search for it.
+     */
     private static String way(ItemCall call) {
         List<String> methods = call.route().lines().stream()
                 .map(line -> SourceNames.withoutPackage(line.className()) + "." + line.method())

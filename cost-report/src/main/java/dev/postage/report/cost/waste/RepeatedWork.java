@@ -152,7 +152,10 @@ public final class RepeatedWork {
         return merge(others, findIn(sites, _ -> changed.cost().total().instructions(), _ -> code));
     }
 
-    /** A repeated call may lead to lines with advice of their own, whose savings must not be added to its own. */
+    /**
+     * Adds a note to the findings that may overlap with others. A repeated call may lead to lines with advice of their
+     * own, whose savings must not be added to its own.
+     */
     public List<Waste> notingOverlap(List<Waste> all) {
         if (all.stream()
                 .noneMatch(waste -> waste.hasKnownSaving() && !waste.rule().equals(RULE))) {
@@ -164,7 +167,10 @@ public final class RepeatedWork {
                 .toList();
     }
 
-    /** The JDK's own code gets no advice, but a stream runs the project's functions. */
+    /**
+     * Whether a repeated call may lead to other advice. The JDK's own code gets no advice, but a stream runs the
+     * project's functions.
+     */
     private boolean mayReachAdvice(Waste waste) {
         LineCost line = waste.line();
         return waste.hasKnownSaving()
@@ -175,7 +181,10 @@ public final class RepeatedWork {
                         .anyMatch(site -> !site.callee().matches("java\\.(?!util\\.(stream|function)\\.).*"));
     }
 
-    /** Other advice on the same line says more, and has the same saving. */
+    /**
+     * Adds the repeats on lines that have no other advice. Other advice on the same line says more, and has the same
+     * saving.
+     */
     private List<Waste> merge(List<Waste> others, Stream<Waste> repeats) {
         Set<String> advised = others.stream()
                 .filter(Waste::hasKnownSaving)

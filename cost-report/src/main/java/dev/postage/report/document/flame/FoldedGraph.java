@@ -43,7 +43,7 @@ public record FoldedGraph(FlameGraph graph, Optional<String> note) {
                         + String.join(", and ", steps) + ". The total is unchanged.");
     }
 
-    /** Only a page shows the notes, so the title has a mark too. */
+    /** Adds a note on the folding. Only the HTML page shows notes, so the title says "folded" too. */
     private static FoldedGraph noted(FlameGraph graph, String note) {
         Caption old = graph.caption();
         List<String> notes = new ArrayList<>(old.notes());

@@ -130,7 +130,7 @@ record Guidance(Result report, PatchCoverage coverage, Opening opening) {
                 .anyMatch(method -> !method.advice().isEmpty());
     }
 
-    /** A new method has no earlier cost, whatever the author does. */
+    /** A sentence on how to check more methods. A new method has no earlier cost, whatever the author does. */
     private String help() {
         List<String> steps = coverage.unchecked().stream()
                 .filter(row -> !row.isNew())

@@ -65,7 +65,7 @@ public final class VerdictFormatter {
         return String.join(", ", sums);
     }
 
-    /** A reason has a number unless it applies to all rows. */
+    /** Lists the reasons of some rows in parentheses. A reason has a number unless it applies to all rows. */
     private static String reasons(List<RowResult> rows) {
         Map<String, Long> counts = new LinkedHashMap<>();
         rows.forEach(row -> reason(row).ifPresent(reason -> counts.merge(reason, 1L, Long::sum)));

@@ -54,7 +54,7 @@ public record Jar(Library library, String version, Path file) {
         return new Jar(new Library(group, artifact, classifier), version, file);
     }
 
-    /** The folders do not show where the repository ends and the group begins. */
+    /** Reads the group ID from a POM. The folders do not show where the repository ends and the group begins. */
     private static String group(Path pom) {
         return XmlFile.root(pom)
                 .flatMap(project -> XmlFile.text(project, "groupId")

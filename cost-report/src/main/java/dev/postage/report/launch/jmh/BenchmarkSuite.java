@@ -200,7 +200,10 @@ public final class BenchmarkSuite {
         return benchmark.method() + (parameters.isEmpty() ? "" : "[" + parameters + "]");
     }
 
-    /** A secret is known by its position among the parameter's values, because a digest could confirm a guess. */
+    /**
+     * A parameter's value as reports show it. A secret is known by its position among the parameter's values, because a
+     * digest could confirm a guess.
+     */
     private static String shown(Benchmark benchmark, String name, String value) {
         return SecretParameters.isSecret(name, value, benchmark.declared().contains(value))
                 ? "#" + (benchmark.parameters().get(name).indexOf(value) + 1)

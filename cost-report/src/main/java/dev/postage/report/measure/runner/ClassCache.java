@@ -176,7 +176,10 @@ record ClassCache(Optional<Path> folder) {
                 RUN_FOLDER.matcher(withoutSecrets(plan.program())).replaceAll("postage"));
     }
 
-    /** A file's name would let anyone check guesses. Programs can share a file, because the agent compares each class's bytes. */
+    /**
+     * Identifies a program without the values of its options. A file's name would let anyone check guesses. Programs
+     * can share a file, because the agent compares each class's bytes.
+     */
     private static String withoutSecrets(Program program) {
         JavaArguments java = new JavaArguments(IndirectOptions.expanded(program.words(), program.directory()));
         Stream<String> options = java.options().stream()

@@ -165,7 +165,10 @@ public record PatchedJdk(Path folder, Clock clock) {
                         : option());
     }
 
-    /** Other agents must see the original classes, and the verifier needs stack map frames, which the JVM has dropped from them. */
+    /**
+     * Whether a JVM may start with the instrumented JDK classes. Other agents must see the original classes, and the
+     * verifier needs stack map frames, which the JVM has dropped from them.
+     */
     private boolean mayStartInstrumented(Program program) {
         JavaArguments java = new JavaArguments(program.words());
         return Files.exists(startupJar())

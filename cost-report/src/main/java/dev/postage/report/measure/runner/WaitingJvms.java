@@ -74,7 +74,10 @@ final class WaitingJvms {
         }
     }
 
-    /** A copy, because the first run of a measurement must not find the file that it is to write. */
+    /**
+     * The file with the classes that a waiting JVM reuses. It is a copy, because the first run of a measurement must
+     * not find the file that it is to write.
+     */
     private Path classes() {
         return files.instrumented().resolveSibling("reused");
     }

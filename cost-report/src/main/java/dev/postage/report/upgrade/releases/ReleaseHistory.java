@@ -52,7 +52,7 @@ public final class ReleaseHistory {
         return history.finish(incomparable == history.failed().size() ? ExitCode.NOT_COMPARABLE : ExitCode.FAILED);
     }
 
-    /** A history only informs, so it has no limits and every release passes. */
+    /** Compares a release with the one before. A history only informs, so it has no limits and every release passes. */
     private static Judged compared(Optional<MeasuredRelease> before, MeasuredRelease release) {
         Optional<Baseline> earlier =
                 before.map(known -> new Baseline.Present(known.version(), Recorded.of(known.cost())));

@@ -236,8 +236,8 @@ public final class ReleaseMeasurements {
     }
 
     /**
-     * The folder's name has the same length for each release, and ends as in a build, so that a program which inspects its
-     * class path does the same work.
+     * Creates the folder for a release's classes. The folder's name has the same length for each release, and ends as
+     * in a build, so that a program which inspects its class path does the same work.
      */
     private Path classes(String version) throws LaunchException {
         try {

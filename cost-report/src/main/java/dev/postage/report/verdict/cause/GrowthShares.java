@@ -146,7 +146,10 @@ final class GrowthShares {
         return all.stream().map(ChangeCost::change).toList();
     }
 
-    /** The unmeasured change is one if the unexplained part of the growth breaks the limit by itself. */
+    /**
+     * The changes that contribute to the growth. The unmeasured change is one if the unexplained part of the growth
+     * breaks the limit by itself.
+     */
     private Stream<CodeChange> contributors(Optional<CodeChange> unmeasured) {
         double rest = growth - outer.stream().mapToDouble(this::added).sum();
         return Stream.concat(

@@ -129,7 +129,10 @@ final class MethodTotals {
         return baseline.code().totalOf(method);
     }
 
-    /** Most runs have no growth to explain, so the totals are only added up on demand. */
+    /**
+     * The current total of a method or library. Most runs have no growth to explain, so the totals are only added up on
+     * demand.
+     */
     private Counts now(MethodKey code) {
         if (totals.isEmpty()) {
             List<TestCost> costs = rows.stream().map(row -> row.cost()).toList();

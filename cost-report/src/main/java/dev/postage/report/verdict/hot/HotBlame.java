@@ -79,8 +79,9 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
     }
 
     /**
-     * The class files do not show every call, such as that of a stored factory. A method that has added just as many
-     * instructions, or no more allocation, may have run inside the hot one.
+     * Whether an edited method's growth matches that of the hot method. The class files do not show every call, such as
+     * that of a stored factory. A method that has added just as many instructions, or no more allocation, may have run
+     * inside the hot one.
      */
     private boolean matchesGrowth(EditedMethod method) {
         double added = sample.growth(Metric.INSTRUCTIONS);
@@ -166,7 +167,10 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
         return lines;
     }
 
-    /** An object is allocated before its constructor is called, so that call stands for it. */
+    /**
+     * The costs of a method's call sites, with their allocations. An object is allocated before its constructor is
+     * called, so that call stands for it.
+     */
     private Map<SourceSite, Counts> sitesOf(EditedMethod method) {
         Map<SourceSite, Counts> sites = new HashMap<>(sample.after(method.key()).sites());
         sites.replaceAll((site, cost) -> {

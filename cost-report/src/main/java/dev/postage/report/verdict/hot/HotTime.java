@@ -23,7 +23,10 @@ final class HotTime {
         return new MetricDiff(timeOf(before), before.calls(), timeOf(after), after.calls());
     }
 
-    /** A method's instructions are not counted by kind. A field access costs about as much as the average one. */
+    /**
+     * Estimates the time of a method's calls. A method's instructions are not counted by kind. A field access costs
+     * about as much as the average one.
+     */
     private static long timeOf(MethodCost cost) {
         Counts total = cost.total();
         Map<Work, Long> work = Map.of(

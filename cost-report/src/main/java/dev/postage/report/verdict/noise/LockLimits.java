@@ -65,7 +65,10 @@ public final class LockLimits {
                 && growth.extra(WORK) <= 0;
     }
 
-    /** The agent may recognise a rare lock only during the measured messages, and garbage collections decide when. */
+    /**
+     * Whether most of the growth in work under locks is under rare locks. The agent may recognise a rare lock only
+     * during the measured messages, and garbage collections decide when.
+     */
     private static boolean grewUnderRareLocks(Recorded before, Recorded now) {
         Counts growth = growth(before, now);
         Map<String, Long> takers = Items.of(now.figures().steady(), SHARED);

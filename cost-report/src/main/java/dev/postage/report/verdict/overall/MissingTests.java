@@ -45,7 +45,7 @@ public record MissingTests(
     }
 
     /**
-     * Tests have run no changed code if all of that ran in the compared rows.
+     * Describes the missing tests. They have run no changed code if all of that ran in the compared rows.
      *
      * @param suite has the tests {@linkplain #markUncounted marked}
      * @param changes the changes of all modules

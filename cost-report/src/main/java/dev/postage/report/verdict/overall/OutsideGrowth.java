@@ -122,7 +122,10 @@ public final class OutsideGrowth {
                         new LargeGrowth(part, metric, total(metric, earlier), total(metric, later), fails, site));
     }
 
-    /** In a small suite, the start of the test framework would hide even a set-up that now costs more than all tests together. */
+    /**
+     * The metrics in which startup has grown a lot compared with the rows. In a small suite, the start of the test
+     * framework would hide even a set-up that now costs more than all tests together.
+     */
     private List<MetricId> largeBesideRows() {
         Counts expected = before.scaledTo(now, true).startup();
         Counts rows = suite.tests().stream()

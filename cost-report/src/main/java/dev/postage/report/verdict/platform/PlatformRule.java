@@ -69,7 +69,10 @@ public record PlatformRule(Counts system, boolean edited, List<MetricId> metrics
                 .positivePart();
     }
 
-    /** One system may allocate for a call where the other only computes. */
+    /**
+     * The part of a cost that another operating system may add. One system may allocate for a call where the other only
+     * computes.
+     */
     private Counts bySystem(Counts costBefore) {
         Counts allocation = NoiseThresholds.USUAL_COST.map(
                 value -> value * costBefore.instructions() / NoiseThresholds.USUAL_COST.instructions());

@@ -70,7 +70,10 @@ public final class EditedTests {
         };
     }
 
-    /** A row may also run more often because of the main code, or by chance, and then so would its old version. */
+    /**
+     * The rows whose work may have changed because tests were edited. A row may also run more often because of the main
+     * code, or by chance, and then so would its old version.
+     */
     private static Stream<JudgedTest> withOtherTests(List<JudgedTest> rows, JudgedSuite today, SuiteChanges changes) {
         boolean anyClient = today.tests().stream()
                 .anyMatch(row -> row.isTest() && (row.runsBefore() == 0 || changes.hasEditedSource(row.cost())));

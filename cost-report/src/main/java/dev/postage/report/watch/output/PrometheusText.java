@@ -124,7 +124,10 @@ public final class PrometheusText {
         return value.codePoints().mapToObj(PrometheusText::escaped).collect(Collectors.joining("", name + "=\"", "\""));
     }
 
-    /** Other control characters are spelt out, so that they cannot reach a terminal and different names stay different. */
+    /**
+     * Escapes a character. Other control characters are spelt out, so that they cannot reach a terminal and different
+     * names stay different.
+     */
     private static String escaped(int codePoint) {
         String character = Character.toString(codePoint);
         return switch (codePoint) {

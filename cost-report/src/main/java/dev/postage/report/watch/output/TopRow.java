@@ -108,7 +108,10 @@ record TopRow(String name, Map<Column, String> cells, Map<TopOrder, BigDecimal> 
         }
     }
 
-    /** The agent does not say which request did the one-time work, so any that could make up a tenth is marked. */
+    /**
+     * Fills the cell of a maximum. The agent does not say which request did the one-time work, so any that could make
+     * up a tenth is marked.
+     */
     private void putMaximum(Column column, long highest, long oneTime) {
         cells.put(column, compact(BigDecimal.valueOf(highest)));
         if (oneTime > highest / 10) {

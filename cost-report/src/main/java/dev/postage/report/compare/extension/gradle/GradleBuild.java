@@ -59,7 +59,10 @@ final class GradleBuild {
         task.doFirst(new TaskStep(() -> guard(step)));
     }
 
-    /** In place, neither an error nor a deprecated call of ours may show in the team's build, or fail it. */
+    /**
+     * Runs a step of the init script. In place, neither an error nor a deprecated call of ours may show in the team's
+     * build, or fail it.
+     */
     void guard(Runnable step) {
         if (!inPlace) {
             step.run();

@@ -106,7 +106,10 @@ final class InPlaceRun {
         }
     }
 
-    /** In {@code onlyIf}, the class path is complete, and Gradle has not yet looked for earlier results. */
+    /**
+     * Attaches the agent just before a test task runs. In {@code onlyIf}, the class path is complete, and Gradle has
+     * not yet looked for earlier results.
+     */
     private void countWhenDue(Test test, List<Test> tests) {
         test.onlyIf(task -> {
             if (prepared.add(test)) {

@@ -212,8 +212,8 @@ public final class ChangedMethodSections {
     }
 
     /**
-     * A mark belongs to a name, which overloads share, so its row must show the growth, or else the mark says what
-     * grew.
+     * The note in a method's row. A note belongs to a name, which overloads share, so its row must show the growth, or
+     * else the note says what grew.
      */
     private Text mark(ChangedMethod method, ChangedMethod.Compared cost) {
         if (method.takesNewLock() && !unseen.containsKey(method.cause())) {

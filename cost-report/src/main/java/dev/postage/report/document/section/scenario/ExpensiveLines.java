@@ -170,7 +170,10 @@ public final class ExpensiveLines {
         return percent(line.counts(), total(scenario), metric);
     }
 
-    /** The lines come from another run, so one of them may exceed a total that varies. */
+    /**
+     * A line's share of the total, at most 100. The lines come from another run, so one of them may exceed a total that
+     * varies.
+     */
     static long percent(Counts line, Counts total, MetricId metric) {
         return metric.of(total) <= 0 ? 0 : Math.min(100, Math.round(100.0 * metric.of(line) / metric.of(total)));
     }

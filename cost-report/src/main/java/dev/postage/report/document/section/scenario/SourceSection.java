@@ -205,7 +205,7 @@ public final class SourceSection {
                 List.copyOf(rows.values()));
     }
 
-    /** A loop costs little itself, so it is described by the line that pays for it. */
+    /** Describes the loop on a line. A loop costs little itself, so it is described by the line that pays for it. */
     private static Optional<String> loopAt(Subject subject, Predicate<LineCost> here) {
         return subject.advice().stream()
                 .map(Waste::line)

@@ -118,7 +118,7 @@ public final class SizeSections {
                         size -> Cell.number(Formulas.predicted(curve, size)).in(label.tone()));
     }
 
-    /** A service has too many constant metrics for one line. */
+    /** Breaks the constant metrics into lines. A service has too many constant metrics for one line. */
     private static List<String> constantLines(List<String> amounts) {
         List<String> lines = new ArrayList<>();
         for (String amount : amounts) {

@@ -98,7 +98,7 @@ final class RequestSections {
         cells.add(Cell.text(name(row)));
     }
 
-    /** An annotated listener has no separate row for its failures. */
+    /** A row's name, with its number of failures. An annotated listener has no separate row for its failures. */
     private Text name(Test row) {
         Text name = tables.name(row);
         if (row.endedByException() > 0 && !row.request().orElseThrow().failed()) {

@@ -113,7 +113,10 @@ public final class TimeTables {
                 .toList();
     }
 
-    /** The kinds are rounded, and a few instructions are priced as other work, so their sum would differ from the main table. */
+    /**
+     * Replaces the quantity of the bytecode row with the measured instructions. The kinds are rounded, and a few
+     * instructions are priced as other work, so their sum would differ from the main table.
+     */
     private static Mechanism withInstructions(Mechanism bytecode, Measured measured) {
         return new Mechanism(
                 bytecode.name(),
