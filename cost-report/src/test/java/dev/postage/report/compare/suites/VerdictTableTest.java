@@ -41,7 +41,7 @@ final class VerdictTableTest {
 
     private static final Pattern KEY = Pattern.compile(
             "(base|now|mixed)( again| narrow| plain| seeded)?|code|change|hot|options|limit|accept|jar|outside|module"
-                    + "|broken|cached|verdict|rule|needs|waiver|opens|says|never says|saves|then runs");
+                    + "|files|broken|cached|verdict|rule|needs|waiver|opens|says|never says|saves|then runs");
 
     private static final Pattern OPTIONS = Pattern.compile("( ?(strict|require-checked|rerun|save|in-place))*");
 
@@ -149,7 +149,7 @@ final class VerdictTableTest {
                     .contains(script.get("says").split(" \\| ", 0));
         }
         if (script.containsKey("never says")) {
-            assertThat(screen).doesNotContain(script.get("never says"));
+            assertThat(screen).doesNotContain(script.get("never says").split(" \\| ", 0));
         }
     }
 
