@@ -25,14 +25,6 @@ final class CompareAllTestsIT {
             """;
     private static final String TEST =
             "public class %s { static int runs; @org.junit.Test public void runs() throws Exception { %s } }";
-    private static final String GRADLE_RETRY = """
-            buildscript {
-                repositories { mavenLocal(); mavenCentral() }
-                dependencies { classpath 'org.gradle:test-retry-gradle-plugin:1.6.6' }
-            }
-            apply plugin: 'org.gradle.test-retry'
-            test.retry.maxRetries = 2
-            """;
 
     /** Ends its JVM after the build has been told the results, and before the agent writes the counts. */
     private static final String LOSES_COUNTS = """
@@ -67,29 +59,6 @@ final class CompareAllTestsIT {
         assertThat(FileTree.files(folder.resolve("cache"), "*.result")).isEmpty();
     }
 
-    @Test
-    void doesNotPassIfATestWithoutCountsRanChangedCode() throws Exception {
-        shop.build(/* maven= */ true, "<reuseForks>false</reuseForks>");
-        test("TillTest", LOSES_COUNTS.formatted("Till.class.getResource(\"/base\") != null"));
-        shop.write("src/test/resources/base", "");
-        shop.commit();
-        Files.delete(folder.resolve("shop/src/test/resources/base"));
-
-        assertThat(compare().ends(4).out())
-                .contains("counts are missing on one side or both: TillTest. Changed code may have run there.")
-                .doesNotContain("did not run", "1 new", "not in the baseline");
-    }
-
-    @Test
-    void passesABranchThatOnlyRepairsATestWhichDidNotCompile() throws Exception {
-        shop.build(/* maven= */ true, "");
-        test("TillTest", "Till.ad();");
-        shop.commit();
-        test("TillTest", "Till.add();");
-
-        assertThat(shop.compareIn(".").ends(0).out()).containsPattern("NOT CHECKED: .* does not build");
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void leavesABuildFolderOutsideTheRepositoryAlone(boolean maven) throws Exception {
@@ -104,19 +73,6 @@ final class CompareAllTestsIT {
         assertThat(outside.resolve("classes")).doesNotExist();
     }
 
-    @Test
-    void buildsEachSideWithoutShortcutsAndComparesATestThatGradleHasRetried() throws Exception {
-        shop.build(/* maven= */ false, GRADLE_RETRY + """
-                tasks.register('pmdPrepare') { doLast { file('src/main/java/Made.java').text = 'class Made {}' } }
-                compileJava.dependsOn 'pmdPrepare'
-                compileJava.doFirst { assert !System.getenv('JAVA_TOOL_OPTIONS')?.contains('TieredStopAtLevel') }
-                """);
-        test("TillTest", "new Made(); if (" + once() + ") throw new AssertionError(); Till.add();");
-
-        assertThat(compareWithRegression().ends(3).out())
-                .contains("Till.add(Till.java:3) has changed", "1 pass, 1 fail");
-    }
-
     /** An expression that is true only the first time that any JVM evaluates it. */
     private String once() {
         return "new java.io.File(\"" + folder.resolve("ran") + "\").createNewFile()";
@@ -128,10 +84,6 @@ final class CompareAllTestsIT {
 
     private CommandLineRun compareWithRegression() throws Exception {
         shop.commit();
-        return compare();
-    }
-
-    private CommandLineRun compare() throws IOException {
         shop.write("src/main/java/Till.java", TILL.formatted(10_000));
         return shop.compareIn(".");
     }

@@ -98,37 +98,6 @@ final class CompareFirstLookIT {
     }
 
     @Test
-    void namesPrintingAndExceptionsThatOldCodeCatchesAsCauses() throws Exception {
-        String packets = """
-                public class Packets {
-                    static int size(String text) { try { return parse(text); } catch (RuntimeException e) { return 0; } }
-                    static int parse(String text) { return %sInteger.parseInt(text); }
-                    static int twice(int size) { %s return 2 * size; }
-                }
-                """;
-        shop.build(/* maven= */ true, "");
-        shop.write("src/main/java/Packets.java", packets.formatted("text.isEmpty() ? 0 : ", ""));
-        shop.write("src/test/java/PacketsTest.java", """
-                public class PacketsTest {
-                    @org.junit.Test public void sizes() { for (int i = 0; i < 40; i++) Packets.size(i < 20 ? "" : "7"); }
-                    @org.junit.Test public void doubles() { Packets.twice(7); }
-                }
-                """);
-        shop.commit();
-        String loop = "for (int i = 0; i < 90; i++) System.err.println(\"size \" + size);";
-        shop.write("src/main/java/Packets.java", packets.formatted("", loop));
-
-        assertThat(shop.postage("compare", "HEAD").ends(3).out().replaceAll("\\s+", " "))
-                .contains("PacketsTest.sizes now causes 20 exceptions instead of 0", "That line prints to System.err");
-
-        String once = "System.out.println(\"size \" + size);";
-        shop.write("src/main/java/Packets.java", packets.formatted("text.isEmpty() ? 0 : ", once));
-
-        assertThat(shop.postage("compare", "HEAD").ends(0).out().replaceAll("\\s+", " "))
-                .contains("That line prints to System.out");
-    }
-
-    @Test
     void showsSeveralModulesWithoutGitAndWithAFailingTest() throws Exception {
         shop.build(/* maven= */ false, "");
         String module = Files.readString(folder.resolve("shop/build.gradle"));

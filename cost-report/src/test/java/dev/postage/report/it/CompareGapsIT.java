@@ -2,8 +2,6 @@ package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.document.ReportDocument;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,27 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code postage compare} does not pass a change of which it has checked too little. */
 @Tag("ci")
 final class CompareGapsIT {
-    @Test
-    void doesNotPassAHotMethodThatOnlyANewTestCalls(@TempDir Path folder) throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        shop.build(/* maven= */ true, "");
-        shop.sh("mkdir app && mv pom.xml app");
-        shop.till("app", ShopProject.FEW);
-        shop.test("app", "test", "FailingTest", "throw new AssertionError();");
-        shop.commit();
-        shop.till("app", ShopProject.MANY);
-        shop.test("app", "test", "NewTest", "Till.add();");
-
-        shop.compareIn("app", "--hot", "Till#add", "--require-checked", "--json", "../../r.json")
-                .ends(4);
-
-        assertThat(ReportDocument.read(Files.readString(folder.resolve("r.json")))
-                        .result()
-                        .suites())
-                .flatMap(suite -> suite.checked().missing().gapRules())
-                .containsExactlyInAnyOrder("nothing checked", "required", "unchecked hot method");
-    }
-
     @Test
     void saysSoIfTheBuildRunsNoTests(@TempDir Path folder) throws Exception {
         ShopProject shop = new ShopProject(folder);

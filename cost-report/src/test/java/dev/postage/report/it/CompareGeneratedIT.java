@@ -36,7 +36,7 @@ final class CompareGeneratedIT {
 
     @Test
     void givesItsLinesAdviceAndNamesItsSource(@TempDir Path folder) throws Exception {
-        Regressions found = Regressions.compare(folder);
+        ComparisonResult found = Regressions.compare(folder);
 
         assertThat(found.details()).containsPattern("PriceMapperImpl.label.* FAIL\n");
         assertThat(found.sentences())

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One failing comparison of the {@link GradleShop}, in which code and resources have changed. */
+/** One failing comparison of the {@link GradleShop}, in which code, resources and tests have changed. */
 @Tag("ci")
 final class CompareGradleGrowthIT {
     private static final String READER = """
@@ -27,6 +27,7 @@ final class CompareGradleGrowthIT {
             if (pending && first) core.Till.add();""";
 
     private static ShopProject shop;
+    private static ComparisonResult found;
     private static String out;
 
     @BeforeAll
@@ -34,7 +35,7 @@ final class CompareGradleGrowthIT {
         shop = GradleShop.in(folder);
         shop.write("gradle/wrapper/gradle-wrapper.properties", "");
         shop.write("pom.xml", "<project><modelVersion>4.0.0</modelVersion><dependencies/></project>");
-        shop.write("settings.gradle", "include 'core', 'app', 'tool', 'desk', 'idle'");
+        shop.write("settings.gradle", "include 'core', 'app', 'tool', 'desk', 'idle', 'drawer'");
         shop.write("desk/build.gradle", "dependencies { implementation project(':core') }");
         shop.write("idle/src/main/java/Broken.java", "does not compile");
         shop.test("core", "test", "TillTest", "Runtime.getRuntime().halt(7);");
@@ -44,14 +45,15 @@ final class CompareGradleGrowthIT {
         writeReader("app", "core.txt");
         writeReader("tool", "tool.txt");
         shop.write("core/src/main/resources/core.txt", "1");
-        shop.commit();
+        new TwoCommits(EditedTests.filesFor(shop, "drawer")).commitAndEdit(shop);
 
         shop.till("core", ShopProject.MANY);
         for (String file : List.of(
                 "core/src/main/resources/core", "tool/src/main/resources/tool", "core/src/main/resources/unread")) {
             shop.write(file + ".txt", "200000");
         }
-        out = shop.compareIn(".").ends(3).out();
+        found = ComparisonResult.of(shop, ".", 3);
+        out = found.run().out();
     }
 
     private static void writeReader(String module, String resource) throws IOException {
@@ -65,27 +67,32 @@ final class CompareGradleGrowthIT {
     }
 
     @Test
-    void skipsUnreachedProjects() throws IOException {
-        assertThat(shop.detailsIn(".")).contains("cannot reach: idle.");
+    void skipsUnreachedProjects() {
+        assertThat(found.details()).contains("cannot reach: idle.");
     }
 
     @Test
     void outlivesACrash() {
-        assertThat(out).contains("NOT CHECKED: the module core", "exit value 7");
+        assertThat(found.details()).contains("NOT CHECKED: the module core", "exit value 7");
     }
 
     @Test
-    void blamesTheResourcesOfAProjectAndOfItsSiblingsJar() throws IOException {
+    void blamesTheResourcesOfAProjectAndOfItsSiblingsJar() {
         assertThat(out).contains("Postage-Accept: core.txt +", "Postage-Accept: tool.txt +");
         // the screen only has room for the first cause
-        assertThat(shop.detailsIn("."))
+        assertThat(found.details())
                 .contains("core.txt has", "tool.txt has")
                 .doesNotContain("unread.txt has", "also changed");
     }
 
     @Test
-    void aSecondRunStartsWithoutTheFilesOfTheFirst() throws IOException {
+    void aSecondRunStartsWithoutTheFilesOfTheFirst() {
         assertThat(out).contains("Postage-Accept: core.Till#add +");
-        assertThat(shop.detailsIn(".")).doesNotContain("Could not be counted again");
+        assertThat(found.details()).doesNotContain("Could not be counted again");
+    }
+
+    @Test
+    void runsTheBasesTestsExceptThoseRemoved() {
+        EditedTests.assertDecidedByTheBasesTests(shop, found);
     }
 }

@@ -1,120 +1,117 @@
 package dev.postage.report.it;
 
-import static dev.postage.report.it.ShopProject.FEW;
-import static dev.postage.report.it.ShopProject.MANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import dev.postage.report.result.TestSuite;
+import dev.postage.report.verdict.ExitCode;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs {@code compare} on variants of the {@link GradleShop}. */
+/** One comparison of a Gradle build, each of whose projects has something unusual. Only its benchmark fails. */
 @Tag("ci")
 final class CompareGradleIT {
-    private ShopProject shop;
+    private static final String TOOLCHAIN = "java.toolchain.languageVersion = JavaLanguageVersion.of(%s)\n";
 
-    @BeforeEach
-    void writeProject(@TempDir Path folder) throws IOException {
-        shop = GradleShop.in(folder);
+    /** The checkout must keep the folder's name, which Gradle gives to the root project. */
+    private static final String SETTINGS = """
+            assert rootProject.name == 'shop'
+            include 'old', 'upgraded', 'flaky', 'core', 'bench'
+            includeBuild 'tool'
+            """;
+
+    /**
+     * Compiles only if Postage neither skips the task that looks like a check, nor passes its own options to the JVM.
+     */
+    private static final String FLAKY = """
+            buildscript {
+                repositories { mavenLocal(); mavenCentral() }
+                dependencies { classpath 'org.gradle:test-retry-gradle-plugin:1.6.6' }
+            }
+            apply plugin: 'org.gradle.test-retry'
+            test.retry.maxRetries = 2
+            tasks.register('pmdPrepare') {
+                doLast { file('src/main/java/flaky/Made.java').text = 'package flaky; class Made {}' }
+            }
+            compileJava.dependsOn 'pmdPrepare'
+            compileJava.doFirst { assert !System.getenv('JAVA_TOOL_OPTIONS')?.contains('TieredStopAtLevel') }
+            """;
+
+    private static final Map<String, String> FILES = Map.of(
+            "settings.gradle",
+            SETTINGS,
+            "tool/settings.gradle",
+            "// a build of its own",
+            "upgraded/build.gradle",
+            TOOLCHAIN.formatted("[[21|25]]"),
+            "flaky/build.gradle",
+            FLAKY,
+            "core/build.gradle",
+            TOOLCHAIN.formatted("[[21|17]]"),
+            "bench/build.gradle",
+            TOOLCHAIN.formatted("[[21|17]]") + GradleShop.benchmarksIn("speed"),
+            "bench/src/speed/java/bench/TillBench.java",
+            """
+            package bench;
+            public class TillBench { @org.openjdk.jmh.annotations.Benchmark public void adds() { core.Till.add(); } }
+            """);
+
+    private static ComparisonResult found;
+
+    @BeforeAll
+    static void compare(@TempDir Path folder) throws Exception {
+        ShopProject shop = GradleShop.withProjects(folder, "old", "upgraded", "flaky", "core", "tool");
+        GradleShop.testOnJava11(shop, "old");
+        shop.test("upgraded", "test", "TillTest", "Till.add();");
+        shop.test("flaky", "test", "TillTest", """
+                new Made();
+                if (new java.io.File("%s").createNewFile()) throw new AssertionError();
+                Till.add();
+                """.formatted(folder.resolve("ran")));
+        new TwoCommits(FILES).commitAndEdit(shop);
+        shop.till("flaky", ShopProject.FEW + 2);
+        shop.till("core", ShopProject.FEW + 1);
+        shop.till("tool", ShopProject.MANY);
+
+        found = ComparisonResult.of(shop, ".", 3, "--", "test", "slowTest");
     }
 
     @Test
-    void asksTheBuildForItsFolders() throws Exception {
-        shop.write("gradlew", "exec " + GradleShop.OLDEST_GRADLE + " \"$@\"");
-        shop.write("tool/build.gradle", """
-                sourceSets { testkit; variant; admin }
-                sourceSets.test.java.destinationDirectory.set(file('compiled/checks'))
-                jar { from sourceSets.testkit.output }
-                dependencies { testImplementation sourceSets.testkit.output, sourceSets.variant.output }
-                """);
-        shop.write(
-                "tool/src/variant/java/tool/Till.java",
-                "package tool; public class Till { public static void add() {} }");
-        shop.write("tool/src/testkit/java/Kit.java", "class Kit { int size() { return 1; } }");
-        shop.write("tool/src/admin/java/Admin.java", "class Admin {}");
-        shop.commit();
-        shop.write("tool/src/testkit/java/Kit.java", "class Kit { int size() { return 2; } }");
-        shop.write("tool/src/admin/java/Admin.java", "class Admin { int users; }");
-        shop.test("tool", "test", "TillTest", "for (int i = 0; i < 100_000; i++) Till.add();");
-
-        assertThat(shop.compareIn(".").ends(4).out())
-                .contains("Kit.size", "no test could be checked (edited)", "tool/src/admin/java")
-                .doesNotContain("Till.add(");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"gradle", GradleShop.OLDEST_GRADLE})
-    void runsOtherTasksAndOldToolchainsOnASupportedJdk(String gradle) throws Exception {
-        shop.write("gradlew", "exec " + gradle + " \"$@\"");
-        shop.write("tool/build.gradle", """
-                java.toolchain.languageVersion = JavaLanguageVersion.of(11)
-                test {
-                    systemProperty 'jdk', javaLauncher.get().metadata.languageVersion.asInt()
-                    doFirst { jvmArgs = ['-Dshop=open'] }
-                }
-                sourceSets { slowTest { compileClasspath += main.runtimeClasspath; runtimeClasspath += main.runtimeClasspath } }
-                tasks.register('slowTest', Test) {
-                    testClassesDirs = sourceSets.slowTest.output.classesDirs
-                    classpath = sourceSets.slowTest.runtimeClasspath
-                }
-                """);
-        shop.test("tool", "slowTest", "SlowTest", "String.class.getDeclaredField(\"value\").setAccessible(true);");
-        shop.commit();
-
-        shop.compareIn("tool", "--", "test", "slowTest").ends(0);
-        assertThat(shop.detailsIn("tool"))
-                .contains("Tests for Java 11 ran on Java", "2 tests")
-                .doesNotContain("NOT CHECKED");
+    void checksAndPassesAllTests() {
+        assertThat(found.uncheckedTests()).isEmpty();
+        assertThat(found.report().suites()).map(TestSuite::outcome).containsOnly(ExitCode.WITHIN_LIMITS);
     }
 
     @Test
-    void countsAndCachesOnlyTheTasksThatGradleTestRuns() throws Exception {
-        shop.write(
-                "app/build.gradle",
-                "tasks.register('stagingTest', Test) { providers.gradleProperty('stagingUrl').get() }");
-        shop.write("tool/build.gradle", """
-                test.enabled = false
-                tasks.register('slowTest', Test) {
-                    testClassesDirs = sourceSets.test.output.classesDirs
-                    classpath = sourceSets.test.runtimeClasspath
-                }
-                """);
-        shop.commit();
-        assertThat(shop.compareIn(".").ends(0).out()).contains("1 test: 1 pass");
-
-        shop.till("app", FEW - 1);
-        shop.compareWithCachedBase(".").ends(0);
+    void runsOtherTasksAndOldToolchainsOnASupportedJdk() {
+        assertThat(found.sentences()).contains("Tests for Java 11 ran on Java");
+        assertThat(found.checkedTests()).contains("old.TillTest.adds", "old.SlowTest.adds");
     }
 
     @Test
-    void followsANewToolchainAndNamesAChangedIncludedBuild() throws Exception {
-        // the checkout must keep the folder's name, which Gradle gives to the project
-        shop.write("settings.gradle", "assert rootProject.name == 'shop'; include 'core', 'app'; includeBuild 'tool'");
-        shop.write("tool/settings.gradle", "");
-        shop.write("core/build.gradle", "compileJava.options.release = 21");
-        shop.write("app/build.gradle", "java.toolchain.languageVersion = JavaLanguageVersion.of(21)");
-        shop.commit();
-        shop.write("app/build.gradle", "java.toolchain.languageVersion = JavaLanguageVersion.of(25)");
-        shop.till("tool", MANY);
-
-        assertThat(shop.compareIn(".").ends(0).out())
-                .contains("Both ran on Java 25", "1 pass", "their own tests were NOT CHECKED: tool.");
+    void followsANewToolchain() {
+        assertThat(found.sentences()).contains("Both ran on Java 25");
+        assertThat(found.checkedTests()).contains("upgraded.TillTest.adds");
     }
 
     @Test
-    void quotesTheCompilerAndPassesAFilterOn() throws Exception {
-        shop.test("app", "test", "OtherTest", "throw new Error();");
-        shop.commit();
-        shop.till("app", FEW - 1);
-        shop.write("tool/src/main/java/Broken.java", "class Broken { Missing field; }");
+    void namesAChangedIncludedBuild() {
+        assertThat(found.sentences()).contains("their own tests were NOT CHECKED: tool.");
+    }
 
-        assertThat(shop.compareIn(".", "--", "--tests", "*TillTest").ends(1).out())
-                .contains("does not build: tool/src/main/java/Broken.java:1: error: cannot find symbol", "The log is")
-                .doesNotContain("OtherTest");
+    @Test
+    void buildsEachSideWithoutShortcutsAndComparesATestThatGradleHasRetried() {
+        assertThat(found.checkedTests()).contains("flaky.TillTest.adds");
+        assertThat(found.sentences()).contains("Till.add(Till.java:4) tests 1 86 -> 102");
+    }
+
+    @Test
+    void runsTheBenchmarksOfAnySourceSetOnTheNewerToolchain() {
+        assertThat(found.run().err()).doesNotContain("  | ");
+        assertThat(found.sentences())
+                .contains("11 objects instead of 10", "Till.add(Till.java:4) allocates int[]", "Both ran on Java 21");
     }
 }

@@ -1,12 +1,8 @@
 package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
-import dev.postage.report.cost.Metric;
-import dev.postage.report.document.ReportDocument;
 import dev.postage.report.result.ChangedMethod;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -97,7 +93,7 @@ final class CompareHotIT {
 
     @Test
     void failsOneMoreObjectAndSmallGrowthOnAnotherThread() throws Exception {
-        Regressions found = Regressions.compare(folder);
+        ComparisonResult found = Regressions.compare(folder);
 
         // spin(n) takes 4 n + 4 instructions
         assertThat(found.sentences())
@@ -138,52 +134,15 @@ final class CompareHotIT {
 
     @Test
     void countShowsWhatEachCosts() throws Exception {
-        var count = broker().postage("count", "--hot", "Broker#payload").ends(0);
+        ShopProject shop = new ShopProject(folder);
+        shop.build(/* maven= */ true, "");
+        new TwoCommits(FILES).commitAndEdit(shop);
+
+        CommandLineRun count = shop.postage("count", "--hot", "Broker#payload").ends(0);
 
         assertThat(count.err()).contains("The mark at Parser.java:5 has", "The mark at Parser.java:6 has");
         assertThat(count.out())
                 .containsPattern("Broker.payload +1 +7 +2 +\\d+ +BrokerTest.publishes")
                 .containsPattern("Broker.stamp +40 +407 +0 +0 +BrokerTest.pings");
-    }
-
-    @Test
-    void rejectsANameThatMatchesNoMethod() throws Exception {
-        assertThat(broker().compareIn("", "--hot", "Broker#rout").ends(2).err())
-                .contains("Did you mean 'Broker#route'?");
-    }
-
-    @Test
-    void gradleLeavesOutAModuleThatOnlyTheTestsDependOn() throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        shop.build(/* maven= */ false, "");
-        shop.write("settings.gradle", "include 'peer', 'app'");
-        shop.sh("mkdir peer app && cp build.gradle peer && mv build.gradle app"
-                + " && echo \"dependencies { testImplementation project(':peer') }\" >>app/build.gradle");
-        shop.till("peer", ShopProject.MANY);
-        shop.till("app", 2_000);
-        shop.test("app", "test", "TillTest", "Till.add(); peer.Till.add();");
-        shop.commit();
-        // a gain needs no second run
-        shop.till("app", 1_000);
-
-        shop.compareIn("", "--json", "../r.json").ends(0);
-
-        assertThat(ReportDocument.read(Files.readString(folder.resolve("r.json")))
-                        .result()
-                        .suites()
-                        .get(0)
-                        .limits())
-                .filteredOn(check -> check.measure().id() == Metric.BLOCKS)
-                .extracting(
-                        check -> check.baseline().orElseThrow().difference(),
-                        check -> check.actual().difference())
-                .containsOnly(tuple(2_000L, 1_000L));
-    }
-
-    private ShopProject broker() throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        shop.build(/* maven= */ true, "");
-        new TwoCommits(FILES).commitAndEdit(shop);
-        return shop;
     }
 }

@@ -62,26 +62,49 @@ final class CompareInPlaceIT {
 
     @Test
     void aTestThatFailsOnlyWithTheAgentLeavesAPassingBuildAndTheLaterModulesAreCounted() throws Exception {
-        modules("", "org.junit.Assert.assertFalse(COUNTED);", "");
+        modules("", "", "org.junit.Assert.assertFalse(COUNTED);", "");
+        plugins("a", plugin("shade", "3.6.0", "package", "shade", """
+                <createDependencyReducedPom>false</createDependencyReducedPom>
+                <relocations><relocation>
+                  <pattern>a.</pattern><shadedPattern>a.own.</shadedPattern>
+                </relocation></relocations>
+                """));
 
         CommandLineRun run = compare(0, Map.of(), "--", "package");
 
         assertThat(takeRuns())
                 .containsExactly(
-                        "a counted in place", "a", "a counted", "a in place", "b counted in place", "a counted");
+                        "a counted in place",
+                        "b counted in place",
+                        "b",
+                        "b counted",
+                        "a in place",
+                        "b in place",
+                        "c counted in place",
+                        "b counted");
         assertThat(run.out()).contains("Failed with the agent but passed without it");
-        assertThat(folder.resolve("shop/a/target/surefire-reports/TEST-a.TillTest.xml"))
+        assertThat(folder.resolve("shop/b/target/surefire-reports/TEST-b.TillTest.xml"))
                 .content()
                 .contains("failures=\"0\"");
-        assertThat(folder.resolve("shop/b/target/b-1.jar")).exists();
+        assertThat(folder.resolve("shop/c/target/c-1.jar")).exists();
+        try (ZipFile jar = new ZipFile(folder.resolve("shop/a/target/a-1.jar").toFile())) {
+            assertThat(jar.stream().map(ZipEntry::getName))
+                    .as("a jar that both builds have shaded")
+                    .contains("a/own/Till.class");
+        }
     }
 
     @Test
-    void aTestThatWouldPassOnItsOwnLeftoversStaysFailed() throws Exception {
-        modules("", "org.junit.Assert.assertFalse(\"no drawer\", new java.io.File(\"target/drawer\").mkdir());", "");
+    void aTestThatWouldPassOnItsOwnLeftoversStaysFailedAndTheCopyDoesNotGoOnToAnUpload() throws Exception {
+        modules("", "org.junit.Assert.assertFalse(\"no drawer\", new java.io.File(\"target/drawer\").mkdir());");
+        Path repository = folder.resolve("repository");
+        plugins("a", plugin("deploy", "3.1.2", "package", "deploy-file", """
+                <file>pom.xml</file><pomFile>pom.xml</pomFile><packaging>xml</packaging><url>%s</url>
+                """.formatted(repository.toUri())));
 
         assertThat(compare(1, Map.of(), "--", "package").err()).contains("your build failed: a.TillTest", "no drawer");
         assertThat(takeRuns()).containsExactly("a counted in place", "a");
+        assertThat(repository).doesNotExist();
     }
 
     @Test
@@ -101,17 +124,6 @@ final class CompareInPlaceIT {
 
         assertThat(compare(4, Map.of()).err()).contains("your build passed, but its cost was not checked");
         assertThat(takeRuns()).containsExactly("a in place", "b in place");
-    }
-
-    @Test
-    void aShardRunsOnlyItsShareInPlace() throws Exception {
-        modules("", "", "");
-
-        compare(0, Map.of(), "--shard", "1/2", "--json", "../1.json");
-        compare(0, Map.of(), "--shard", "2/2", "--json", "../2.json");
-
-        assertThat(takeRuns()).containsExactly("a counted in place", "b counted in place");
-        shop.postage("merge", "../1.json", "../2.json").ends(0);
     }
 
     @Test
@@ -200,7 +212,9 @@ final class CompareInPlaceIT {
         assertThat(folder.resolve("1.json")).content().contains("A coverage rule needs all the tests");
         compare(0, Map.of(), "--shard", "2/2", "--json", "../2.json", "--", "verify");
 
-        assertThat(takeRuns()).containsOnlyOnce("a counted in place", "b counted in place");
+        assertThat(takeRuns())
+                .filteredOn(run -> run.endsWith("in place"))
+                .containsExactly("a counted in place", "b counted in place");
         assertThat(shop.postage("merge", "../1.json", "../2.json").ends(0).out())
                 .contains("3 pass");
     }
@@ -223,36 +237,6 @@ final class CompareInPlaceIT {
         compare(0, Map.of(), "--strict", "--json", "../result.json");
 
         assertThat(folder.resolve("result.json")).content().contains("JaCoCo instruments the classes offline");
-    }
-
-    @Test
-    void theCopyDoesNotGoOnToAnUploadThatARedBuildNeverReaches() throws Exception {
-        modules("", "org.junit.Assert.fail();", "");
-        Path repository = folder.resolve("repository");
-        plugins("a", plugin("deploy", "3.1.2", "package", "deploy-file", """
-                <file>pom.xml</file><pomFile>pom.xml</pomFile><packaging>xml</packaging><url>%s</url>
-                """.formatted(repository.toUri())));
-
-        compare(1, Map.of(), "--", "package");
-
-        assertThat(repository).doesNotExist();
-    }
-
-    @Test
-    void aSecondRunDoesNotEditTheJarOfTheFirstAgain() throws Exception {
-        modules("", "", "org.junit.Assert.assertFalse(COUNTED);");
-        plugins("a", plugin("shade", "3.6.0", "package", "shade", """
-                <createDependencyReducedPom>false</createDependencyReducedPom>
-                <relocations><relocation>
-                  <pattern>a.</pattern><shadedPattern>a.own.</shadedPattern>
-                </relocation></relocations>
-                """));
-
-        compare(0, Map.of(), "--", "package");
-
-        try (ZipFile jar = new ZipFile(folder.resolve("shop/a/target/a-1.jar").toFile())) {
-            assertThat(jar.stream().map(ZipEntry::getName)).contains("a/own/Till.class");
-        }
     }
 
     @Test
@@ -328,12 +312,13 @@ final class CompareInPlaceIT {
                 """.formatted(execution);
     }
 
-    /** Commits two modules whose tests note each of their runs, and end with these statements. */
-    private void modules(String surefire, String first, String second) throws Exception {
+    /** Commits the modules a, b and so on, whose tests note each of their runs, and end with these statements. */
+    private void modules(String surefire, String... endings) throws Exception {
         shop.build(/* maven= */ true, surefire);
-        shop.addToPom(
-                "</project>", "<packaging>pom</packaging><modules><module>a</module><module>b</module></modules>");
-        for (String module : List.of("a", "b")) {
+        shop.addToPom("</project>", "<packaging>pom</packaging><modules></modules>");
+        for (int i = 0; i < endings.length; i++) {
+            String module = Character.toString('a' + i);
+            shop.addToPom("</modules>", "<module>" + module + "</module>");
             shop.write(module + "/pom.xml", MODULE.formatted(module));
             shop.till(module, 100);
             shop.test(module, "test", "TillTest", """
@@ -346,7 +331,7 @@ final class CompareInPlaceIT {
                             java.nio.file.StandardOpenOption.APPEND);
                     %s
                     """.formatted(
-                            folder.toRealPath(), folder.resolve("runs"), module, module.equals("a") ? first : second));
+                            folder.toRealPath(), folder.resolve("runs"), module, endings[i]));
         }
         shop.commit();
     }

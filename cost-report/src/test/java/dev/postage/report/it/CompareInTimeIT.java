@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.result.Measured;
 import dev.postage.report.result.Result;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,43 +91,29 @@ final class CompareInTimeIT {
     }
 
     @Test
-    void shortensTheRunsOfABenchmarkThatHasBecomeFarMoreExpensive() throws Exception {
-        ShopProject shop = mavenShop("@Benchmark public void sells() { core.Till.add(); }");
-        shop.till("core", ShopProject.MANY);
-
-        CommandLineRun run = shop.compareIn(".", "--json", json().toString());
-
-        assertThat(run.ends(3).out()).contains("shop.Bench#sells", "1,000,000 objects instead of 10");
-        Measured sells = ReportDocument.read(Files.readString(json()))
-                .result()
-                .measured()
-                .get(0);
-        assertThat(sells.messages()).isEqualTo(10);
-        assertThat(sells.culprits().lines().get(0).method()).isEqualTo("add");
-    }
-
-    @Test
-    void restoresTheJarsOfAGradleBuild() throws Exception {
-        ShopProject shop = new ShopProject(folder);
+    void cachesOnlyTheTasksThatGradleTestRunsAndRestoresTheJarsOfTheBase() throws Exception {
+        ShopProject shop = GradleShop.withProjects(folder, "core", "bench", "tool");
         shop.write("gradlew", logging("gradle"));
-        shop.write("gradle.properties", "org.gradle.jvmargs=" + ShopProject.BUILD_JVM);
-        shop.write("settings.gradle", "include 'core', 'bench'");
-        shop.write("build.gradle", """
-                subprojects { apply plugin: 'java'; repositories { mavenLocal(); mavenCentral() } }
-                project(':core') { dependencies { testImplementation 'junit:junit:4.13.2' } }
-                project(':bench') {
-                    sourceSets { jmh }
-                    dependencies {
-                        jmhImplementation project(':core'), 'org.openjdk.jmh:jmh-core:%1$s'
-                        jmhAnnotationProcessor 'org.openjdk.jmh:jmh-generator-annprocess:%1$s'
-                    }
+        shop.write(
+                "core/build.gradle",
+                "tasks.register('stagingTest', Test) { providers.gradleProperty('stagingUrl').get() }");
+        shop.write("tool/build.gradle", """
+                test.enabled = false
+                tasks.register('slowTest', Test) {
+                    testClassesDirs = sourceSets.test.output.classesDirs
+                    classpath = sourceSets.test.runtimeClasspath
                 }
-                """.formatted(JmhProject.NEWEST));
+                """);
+        shop.test("tool", "test", "TillTest", "Till.add();");
+        shop.write("bench/build.gradle", GradleShop.benchmarksIn("jmh"));
         commit(shop, "bench/src/jmh", "@Benchmark public void sells() { core.Till.add(); }");
-        shop.compareIn(".").ends(0);
+        assertThat(shop.compareIn(".").ends(0).out()).contains("1 test: 1 pass");
         shop.till("core", 11);
 
-        assertThat(shop.compareIn(".").ends(3).out()).contains("11 objects instead of 10", "Till.java:4");
+        CommandLineRun run = shop.compareIn(".").ends(3);
+
+        assertThat(run.err()).contains("reusing the counts of main");
+        assertThat(run.out()).contains("11 objects instead of 10", "Till.java:4", "1 test: 1 notice");
         assertThat(builds()).hasSize(2);
     }
 

@@ -2,20 +2,22 @@ package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.document.ReportDocument;
 import dev.postage.report.result.Checked;
 import dev.postage.report.result.TestSuite;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One comparison of Kotlin code whose inline functions have changed. The second commit uncomments {@code //+}. */
+/**
+ * One comparison of Kotlin code whose inline functions have changed, and whose loops have begun to query PostgreSQL.
+ * The second commit uncomments {@code //+}.
+ */
 @Tag("ci")
-final class CompareInlineIT {
+final class CompareKotlinIT {
     private static final String MAIN = """
             package app
             class Till {
@@ -100,14 +102,38 @@ final class CompareInlineIT {
             }
             """;
 
+    private static final String STORE = """
+            package store
+            import java.sql.Connection
+            class Store(val db: Connection) {
+                fun weight(id: Int) = db.createStatement().executeQuery("select $id").let { it.next(); it.getInt(1) }
+                fun inlined(ids: List<Int>) = ids.map { [[it|weight(it)]] }
+                fun lazily(ids: List<Int>) = ids.asSequence().filter { [[it|weight(it + 1)]] > 0 }.toList()
+                fun chunks(ids: List<Int>) = ids.chunked(9).sumOf { [[it.size|weight(it.size)]] }
+                fun constants() = listOf(1, 2).forEach { [[it.inc()|weight(it)]] }
+            }
+            """;
+    private static final String STORE_TEST = """
+            package store;
+            public class NewTest {
+                @org.junit.Test public void works() throws Exception {
+                    try (var db = java.sql.DriverManager.getConnection("%s")) {
+                        var ids = java.util.List.of(1);
+                        Store store = new Store(db);
+                        store.inlined(ids); store.lazily(ids); store.chunks(ids); store.constants();
+                    }
+                }
+            }
+            """;
+
+    private static ComparisonResult found;
     private static TestSuite suite;
-    private static String screen;
 
     @BeforeAll
-    static void compare(@TempDir Path folder) throws Exception {
+    static void compare(@TempDir Path folder, @TempDir Path data) throws Exception {
         ShopProject shop = new ShopProject(folder);
         shop.build(true, "");
-        shop.dependOn("org.jetbrains.kotlin:kotlin-stdlib:2.2.21");
+        shop.dependOn("org.postgresql:postgresql:42.7.13", "org.jetbrains.kotlin:kotlin-stdlib:2.2.21");
         shop.addToPom("</properties>", "<kotlin.compiler.daemon>false</kotlin.compiler.daemon>");
         shop.addToPom("</plugins>", """
                 <plugin>
@@ -118,14 +144,15 @@ final class CompareInlineIT {
                 </plugin>
                 """);
         write(shop, "//+");
-        shop.commit();
+        new TwoCommits(Map.of("src/main/java/store/Store.kt", STORE)).commitAndEdit(shop);
         write(shop, "");
-        shop.commitOnBranch("Postage-Accept: app.TillKt#tax +100000%");
-        screen = shop.compareIn("", "--json", "../r.json").ends(3).out();
-        suite = ReportDocument.read(Files.readString(folder.resolve("r.json")))
-                .result()
-                .suites()
-                .get(0);
+        shop.commitOnBranch("Postage-Accept: app.TillKt#tax +100000%\nPostage-Accept: store.Store#inlined +0% linear");
+
+        try (Postgres server = Postgres.start(data)) {
+            shop.write("src/test/java/store/NewTest.java", STORE_TEST.formatted(server.url()));
+            found = ComparisonResult.of(shop, "", 3);
+        }
+        suite = found.report().suites().getFirst();
     }
 
     private static void write(ShopProject shop, String comment) throws IOException {
@@ -136,7 +163,7 @@ final class CompareInlineIT {
     @Test
     void blamesTheChangedLineOfEachFunctionThatIsNotAccepted() {
         assertThat(suite.causes())
-                .as(screen)
+                .as(found.details())
                 .map(cause -> cause.tests().get(0).name() + " "
                         + cause.code().method().orElseThrow() + ":"
                         + cause.code().line().orElseThrow())
@@ -153,12 +180,20 @@ final class CompareInlineIT {
     @Test
     void onlyTheFunctionOfTheEditedTestIsNotChecked() {
         assertThat(suite.checked().compared().notChecked())
-                .as(screen)
+                .as(found.details())
                 .map(Checked.Row::name)
-                .containsExactlyInAnyOrder("app.TillTest.startsEmpty", "app.TillTest.prices");
+                .containsExactlyInAnyOrder("app.TillTest.startsEmpty", "app.TillTest.prices", "store.NewTest.works");
         assertThat(suite.checked().compared().changedMethods())
-                .filteredOn(method -> !method.checked())
+                .filteredOn(
+                        method -> !method.checked() && method.code().className().startsWith("app."))
                 .map(method -> method.code().method().orElseThrow())
                 .containsExactly("price");
+    }
+
+    @Test
+    void failsALoopOverTheDatabaseUnlessItIsAccepted() {
+        assertThat(CompareQueriesIT.findings(found.report()))
+                .containsExactlyInAnyOrder("read-for-each-item at 5", "read-for-each-item at 6 fails");
+        assertThat(found.run().out()).contains("Postage-Accept: store.Store#lazily a read for each item");
     }
 }

@@ -46,7 +46,7 @@ final class CompareLambdasIT {
             "src/test/java/cart/NewTest.java",
             "[[|" + TEST.formatted("NewTest", "Cart.first(); Cart.last().run(); Cart.used(); Cart.lazy();") + "]]");
 
-    private static Regressions found;
+    private static ComparisonResult found;
 
     @BeforeAll
     static void compare(@TempDir Path folder) throws Exception {

@@ -27,16 +27,21 @@ final class CompareNewModuleIT {
     }
 
     @Test
-    void growthFailsInARenamedModuleThatMavenSelects() throws Exception {
+    void growthFailsInFailsafesTestOfARenamedModuleThatMavenSelects() throws Exception {
         ShopProject shop = MavenShop.in(folder);
+        MavenShop.plugins(shop, "tool", MavenShop.failsafe());
+        shop.sh("rm tool/src/test/java/tool/TillTest.java");
+        shop.test("tool", "test", "TillIT", "Till.add();");
         shop.commit();
         shop.till("tool", 100_000);
         shop.sh("mv tool kit");
-        MavenShop.plugins(shop, "kit", "");
+        MavenShop.plugins(shop, "kit", MavenShop.failsafe());
         shop.write("pom.xml", MavenShop.PARENT.replace("tool", "kit"));
 
-        assertThat(sentences(shop.compareIn("", "--", "-pl", ":kit").ends(3)))
-                .contains("tool.Till.add", "1 changed method: 1 checked");
+        assertThat(sentences(shop.compareIn("", "--", "-pl", ":kit", "clean", "verify")
+                        .ends(3)))
+                .contains("tool.Till.add(Till.java:4)", "TillIT.adds", "1 changed method: 1 checked")
+                .doesNotContain("any more");
     }
 
     @Test

@@ -2,14 +2,15 @@ package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.compare.CommitMessages;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.result.ChangedMethod;
+import dev.postage.report.result.Draft;
 import dev.postage.report.result.QueryFinding;
 import dev.postage.report.result.Result;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,17 +75,6 @@ final class CompareQueriesIT {
             """;
     private static final String IMPORTS = "package app; import jakarta.persistence.*; import java.util.*;"
             + " import org.springframework.data.domain.*; import org.springframework.data.jpa.repository.JpaRepository; ";
-    private static final String KOTLIN = """
-            package app
-            import java.sql.Connection
-            class Store(val db: Connection) {
-                fun weight(id: Int) = db.createStatement().executeQuery("select $id").let { it.next(); it.getInt(1) }
-                fun inlined(ids: List<Int>) = ids.map { [[it|weight(it)]] }
-                fun lazily(ids: List<Int>) = ids.asSequence().filter { [[it|weight(it + 1)]] > 0 }.toList()
-                fun chunks(ids: List<Int>) = ids.chunked(9).sumOf { [[it.size|weight(it.size)]] }
-                fun constants() = listOf(1, 2).forEach { [[it.inc()|weight(it)]] }
-            }
-            """;
 
     @TempDir
     private Path folder;
@@ -142,42 +132,6 @@ final class CompareQueriesIT {
     }
 
     @Test
-    void failsKotlinLoopsOverPostgresUntilTheyAreAccepted(@TempDir Path data) throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        shop.build(true, "");
-        shop.dependOn("org.postgresql:postgresql:42.7.13", "org.jetbrains.kotlin:kotlin-stdlib:2.2.21");
-        shop.addToPom("</plugins>", """
-                <plugin><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-maven-plugin</artifactId><version>2.2.21</version>
-                <executions><execution><goals><goal>compile</goal></goals></execution></executions></plugin>
-                """);
-        try (Postgres server = Postgres.start(data)) {
-            shop.write("src/main/java/app/Store.kt", side(KOTLIN, "$1"));
-            shop.test("app", "test", "OldTest", "");
-            shop.sh("mkdir -p src/test && mv app/src/test/java src/test");
-            shop.commit();
-            shop.write("src/main/java/app/Store.kt", side(KOTLIN, "$2"));
-            shop.write("src/test/java/app/NewTest.java", """
-                    package app;
-                    public class NewTest { @org.junit.Test public void works() throws Exception {
-                        try (var db = java.sql.DriverManager.getConnection("%s")) {
-                            var ids = java.util.List.of(1);
-                            Store store = new Store(db);
-                            store.inlined(ids); store.lazily(ids); store.chunks(ids); store.constants();
-                        }
-                    } }
-                    """.formatted(server.url()));
-            shop.commitOnBranch("Postage-Accept: app.Store#inlined +0% linear");
-
-            String screen = shop.compareIn("", "--json", "../r.json").ends(3).out();
-
-            assertThat(findings(ReportDocument.read(Files.readString(folder.resolve("r.json")))
-                            .result()))
-                    .containsExactlyInAnyOrder("read-for-each-item at 5", "read-for-each-item at 6 fails");
-            assertThat(screen).contains("Postage-Accept: app.Store#lazily a read for each item");
-        }
-    }
-
-    @Test
     void failsANewLoopIfNoTestCanRun() throws Exception {
         String store = """
                 package app;
@@ -199,16 +153,23 @@ final class CompareQueriesIT {
         shop.commit();
         shop.write("src/main/java/app/Store.java", side(store, "$2"));
 
-        assertThat(shop.compareIn("").ends(3).out())
+        ComparisonResult found = ComparisonResult.of(shop, "", 3);
+
+        assertThat(found.run().out())
                 .contains("N+1 loop: Store.weigh(Store.java:4)", "No test ran this read", "Only the loops were checked")
                 .doesNotContain("Docker?");
 
-        shop.commitOnBranch("Postage-Accept: app.Store#weigh a read for each item");
+        Result accepted = CommitMessages.of(Map.of("abc1234", "Postage-Accept: app.Store#weigh a read for each item"))
+                .applyTo(Draft.of(found.report()))
+                .finishCheck(/* allChanges= */ false);
 
-        assertThat(shop.compareIn("").ends(4).out()).contains("app.Store#weigh is within the read for each item that");
+        assertThat(accepted.exitCode()).isEqualTo(4);
+        assertThat(TerminalReport.render(accepted, false).replaceAll("\\s+", " "))
+                .contains("app.Store#weigh is within the read for each item that");
     }
 
-    private static List<String> findings(Result report) {
+    /** Each as its rule, its line and whether it fails. */
+    static List<String> findings(Result report) {
         return report.findings(QueryFinding.class).stream()
                 .map(each -> each.waste().rule() + " at " + each.waste().line().line() + (each.fails() ? " fails" : ""))
                 .toList();
@@ -222,39 +183,5 @@ final class CompareQueriesIT {
 
     private static String side(String source, String side) {
         return source.replaceAll("\\[\\[(.*?)\\|(.*?)]]", side);
-    }
-
-    /** Debian's PostgreSQL on loopback. It refuses to run as root. */
-    private record Postgres(Path data, int port) implements AutoCloseable {
-        static Postgres start(Path data) throws IOException {
-            Postgres server;
-            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                server = new Postgres(data, free.getLocalPort());
-            }
-            server.run("initdb -D db --username=shop --auth=trust --no-sync");
-            server.run("pg_ctl -D db -l log -w -o '-h 127.0.0.1 -c unix_socket_directories= -p " + server.port
-                    + "' start");
-            return server;
-        }
-
-        String url() {
-            return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=shop&sslmode=disable&gssEncMode=disable";
-        }
-
-        @Override
-        public void close() throws IOException {
-            run("pg_ctl -D db -m immediate -w stop");
-        }
-
-        private void run(String command) throws IOException {
-            String script = "as=; if [ $(id -u) = 0 ]; then chown nobody . && as='/usr/sbin/runuser -u nobody --'; fi;"
-                    + " $as $(ls -d /usr/lib/postgresql/*/bin | tail -n 1)/" + command + " >output 2>&1";
-            Process process = new ProcessBuilder("sh", "-c", script)
-                    .directory(data.toFile())
-                    .start();
-            assertThat(process.onExit().join().exitValue())
-                    .as(Files.readString(data.resolve("output")))
-                    .isZero();
-        }
     }
 }

@@ -2,9 +2,8 @@ package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,64 +12,68 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 final class CompareRecountIT {
     private static final String STOCK = """
+            package stock;
             public class Stock {
                 static int cached;
-                static int rounds() { return 10; }
-                static int count(int rounds) { int sum = 1; for (int i = 0; i < rounds; i++) sum += i; return sum; }
-                static int lookUp() { if (cached == 0) cached = count(9_000); return cached; }
+                static int rounds() { return [[10|%d]]; }
+                static int count(int rounds) {
+                    int sum = 1;
+                    for (int i = 0; i < rounds; i++) sum += i;
+                    return sum;
+                }
+                static int lookUp() {
+                    if (cached == 0) cached = count(9_000);
+                    return cached;
+                }
             }
             """;
-    private static final String TESTS = """
+    private static final String STOCK_TEST = """
+            package stock;
             @org.junit.FixMethodOrder(org.junit.runners.MethodSorters.NAME_ASCENDING)
             public class StockTest {
-                %s
-                @org.junit.Test public void counts() { %s }
+                [[@org.junit.Test public void asksFirst() { Stock.lookUp(); }|]]
+                @org.junit.Test public void counts() { Stock.lookUp(); Stock.count(Stock.rounds()); }
             }
             """;
 
-    private ShopProject shop;
+    /** Only does its work if no earlier run has left its traces. */
+    private static final String NEEDS_FRESH_FILES = """
+            package stock;
+            public class StockTest {
+                @org.junit.Test public void counts() {
+                    boolean pending = new java.io.File("pending.txt").delete();
+                    boolean first = new java.io.File("store/index").mkdirs();
+                    int rounds = Stock.rounds();
+                    Stock.count(pending && first ? rounds : 0);
+                }
+            }
+            """;
 
-    @BeforeEach
-    void writeProject(@TempDir Path folder) throws IOException {
-        shop = new ShopProject(folder);
+    static final Map<String, String> FILES = Map.of(
+            "src/main/java/stock/Stock.java", STOCK.formatted(11), "src/test/java/stock/StockTest.java", STOCK_TEST);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aDeletedTestMovesNoWork() throws Exception {
+        ComparisonResult found = Regressions.compare(folder);
+
+        assertThat(found.brokenBy("stock.StockTest.counts")).isEmpty();
+        assertThat(found.ruleOf("stock.StockTest.counts")).isEqualTo("second run");
+        assertThat(found.details()).containsSubsequence("when it ran again:", "StockTest.counts");
+    }
+
+    @Test
+    void aChangedValueFailsInASecondRunThatStartsWithoutTheFilesOfTheFirst() throws Exception {
+        ShopProject shop = new ShopProject(folder);
         shop.build(/* maven= */ true, "");
-        shop.write("src/main/java/Stock.java", STOCK);
-    }
-
-    @Test
-    void aDeletedTestMovesNoWorkButAChangedValueFails() throws Exception {
-        String body = "Stock.lookUp(); Stock.count(Stock.rounds());";
-        writeTests("@org.junit.Test public void asksFirst() { Stock.lookUp(); }", body);
-        shop.commit();
-        writeTests("", body);
-
-        compareWith(11).ends(0);
-        assertThat(shop.detailsIn(".")).containsSubsequence("when it ran again:", "StockTest.counts");
-        assertThat(compareWith(9_000).ends(3).out())
-                .contains("Stock.rounds(Stock.java:3) has changed, and 1 test that may depend on it")
-                .doesNotContain("FAIL");
-    }
-
-    @Test
-    void aSecondRunStartsWithoutTheFilesOfTheFirst() throws Exception {
         shop.write("pending.txt", "one order");
-        writeTests("", """
-            boolean pending = new java.io.File("pending.txt").delete();
-            boolean first = new java.io.File("store/index").mkdirs();
-            int rounds = Stock.rounds();
-            Stock.count(pending && first ? rounds : 0);
-            """);
-        shop.commit();
+        shop.write("src/test/java/stock/StockTest.java", NEEDS_FRESH_FILES);
+        new TwoCommits(Map.of("src/main/java/stock/Stock.java", STOCK.formatted(9_000))).commitAndEdit(shop);
 
-        assertThat(compareWith(9_000).ends(3).out()).doesNotContain("Could not be counted again");
-    }
-
-    private void writeTests(String members, String body) throws IOException {
-        shop.write("src/test/java/StockTest.java", TESTS.formatted(members, body));
-    }
-
-    private CommandLineRun compareWith(int rounds) throws IOException {
-        shop.write("src/main/java/Stock.java", STOCK.replace("return 10", "return " + rounds));
-        return shop.compareIn(".");
+        assertThat(shop.compareIn(".").ends(3).out())
+                .contains("Stock.rounds(Stock.java:4) has changed, and 1 test that may depend on it")
+                .doesNotContain("FAIL", "Could not be counted again");
     }
 }

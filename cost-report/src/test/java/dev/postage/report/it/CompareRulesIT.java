@@ -6,10 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.result.ChangedMethod;
 import dev.postage.report.result.QueryFinding;
-import dev.postage.report.result.TestSuite;
-import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -101,19 +98,17 @@ final class CompareRulesIT {
             "src/main/java/till/Printer.java", PRINTER,
             "src/test/java/till/TillTest.java", TILL_TEST);
 
-    private static Regressions found;
-    private static TestSuite suite;
+    private static ComparisonResult found;
 
     @BeforeAll
     static void compare(@TempDir Path folder) throws Exception {
         found = Regressions.compare(folder);
-        suite = found.report().suites().get(0);
     }
 
     @Test
     void failsGrowthInChangedCodeWithoutAModuleThatOnlyTheTestsDependOn() {
         assertFails("till.TillTest.adds", "changed code");
-        assertThat(found.details()).containsPattern("objects +1,000.0 +2,000.0");
+        assertThat(found.details()).containsPattern("objects +1,000.0 +2,000.0").doesNotContain("Only tests depend on");
     }
 
     @Test
@@ -123,7 +118,7 @@ final class CompareRulesIT {
 
     @Test
     void failsAQueryThatOnlyTheFirstRunMakes() {
-        assertThat(broken("store.StoreTest.opens"))
+        assertThat(found.brokenBy("store.StoreTest.opens"))
                 .extracting(
                         check -> check.measure().phase(),
                         check -> check.measure().id().label())
@@ -137,7 +132,7 @@ final class CompareRulesIT {
 
     @Test
     void failsAReadForEachItemAlthoughItsTestHasOnlyOne() {
-        assertThat(broken("store.StoreTest.weighs")).isEmpty();
+        assertThat(found.brokenBy("store.StoreTest.weighs")).isEmpty();
         assertThat(found.report().findings(QueryFinding.class))
                 .extracting(each -> each.waste().rule(), QueryFinding::cause, QueryFinding::fails)
                 .containsExactly(tuple("read-for-each-item", "store.Store#weigh", true));
@@ -145,7 +140,7 @@ final class CompareRulesIT {
 
     @Test
     void failsAMethodThatDoublesOnABackgroundThread() {
-        assertThat(broken("till.TillTest.prints")).isEmpty();
+        assertThat(found.brokenBy("till.TillTest.prints")).isEmpty();
         assertThat(found.methodsIn("till"))
                 .filteredOn(ChangedMethod::fails)
                 .extracting(
@@ -153,18 +148,8 @@ final class CompareRulesIT {
                 .containsExactly(tuple("till.Printer#print", "background threads"));
     }
 
-    private static void assertFails(String row, String rule) {
-        assertThat(broken(row)).as(found.details()).isNotEmpty();
-        assertThat(suite.tests())
-                .filteredOn(test -> test.name().equals(row))
-                .singleElement()
-                .satisfies(test -> assertThat(test.rule()).contains(rule));
-    }
-
-    private static List<TestSuite.Check> broken(String row) {
-        assertThat(suite.tests()).map(TestSuite.Test::name).contains(row);
-        return suite.limits(Outcome.BROKEN).stream()
-                .filter(check -> check.name().equals(row))
-                .toList();
+    private static void assertFails(String test, String rule) {
+        assertThat(found.brokenBy(test)).as(found.details()).isNotEmpty();
+        assertThat(found.ruleOf(test)).isEqualTo(rule);
     }
 }

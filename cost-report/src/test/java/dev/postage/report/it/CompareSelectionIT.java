@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A narrower run of a real build is a subset of the build's own run. These builds need no agent. */
 @Tag("ci")
 final class CompareSelectionIT {
+    private static final TestSelection ALL_TESTS = TestSelection.ordinary(List.of(), List.of(), Optional.empty());
     private static final TestSelection TILL_TEST_WITHOUT_CLOSES = TestSelection.ordinary(
                     List.of(), List.of("shop.TillTest"), Optional.empty())
             .without(List.of("shop.TillTest#closes"));
@@ -104,15 +104,26 @@ final class CompareSelectionIT {
     }
 
     /** By their names, {@code CartTest} is in the second of two shards, and the other classes are in the first. */
-    @ParameterizedTest
-    @CsvSource({"1, shop.TillTest", "2, shop.BasketTest"})
-    void gradleShardsFollowARenamedClass(int shard, String expected, @TempDir Path folder) throws Exception {
+    @Test
+    void gradleShardsFollowARenamedClass(@TempDir Path folder) throws Exception {
         Run run = run(
                 gradleShop(folder, "", "BasketTest"),
-                TestSelection.ordinary(List.of(), List.of(), Optional.empty()),
-                build -> build.limitTo(new Shard(shard, 2), Map.of("BasketTest", "CartTest")));
+                ALL_TESTS,
+                build -> build.limitTo(new Shard(2, 2), Map.of("BasketTest", "CartTest")));
 
-        assertThat(run.outcomes()).extracting(Outcome::className).containsExactly(expected, expected, expected);
+        assertThat(run.outcomes()).extracting(Outcome::className).hasSize(3).containsOnly("shop.BasketTest");
+    }
+
+    @Test
+    void gradleQuotesTheCompilerAndPassesTheUsersFilterOn(@TempDir Path folder) throws Exception {
+        ShopProject shop = GradleShop.in(folder.toRealPath().resolve("checkout"));
+        shop.test("app", "test", "OtherTest", "throw new Error();");
+        shop.write("tool/src/main/java/Broken.java", "class Broken { Missing field; }");
+
+        BuildResult result = build(shop, ALL_TESTS, _ -> {}, "--tests", "*TillTest");
+
+        assertThat(result.breakdown()).hasValue("tool/src/main/java/Broken.java:1: error: cannot find symbol");
+        assertThat(result.outcomes()).extracting(Outcome::className).containsExactly("app.TillTest");
     }
 
     private static Run quietMaven() throws Exception {
@@ -168,6 +179,13 @@ final class CompareSelectionIT {
 
     private static Run run(ShopProject shop, TestSelection tests, Consumer<Build> limits, String... arguments)
             throws Exception {
+        BuildResult result = build(shop, tests, limits, arguments);
+        assertThat(result.breakdown()).isEmpty();
+        return new Run(result.outcomes(), Files.readString(shop.folder().resolveSibling("exchange/facts")));
+    }
+
+    private static BuildResult build(ShopProject shop, TestSelection tests, Consumer<Build> limits, String... arguments)
+            throws Exception {
         try (Cleanup cleanup = new Cleanup()) {
             Build build = new Build(
                     shop.folder().resolve("shop"),
@@ -176,9 +194,7 @@ final class CompareSelectionIT {
                     cleanup,
                     new Progress());
             limits.accept(build);
-            BuildResult result = build.runAgain(tests, "testing");
-            assertThat(result.breakdown()).isEmpty();
-            return new Run(result.outcomes(), Files.readString(shop.folder().resolveSibling("exchange/facts")));
+            return build.runAgain(tests, "testing");
         }
     }
 }

@@ -31,40 +31,49 @@ final class CompareShardsIT {
                         "BasketTest.adds (shard 2) objects 20.0 900.0",
                         "1 pass, 1 fail; 1 changed method: 1 checked")
                 .doesNotContain("NOT CHECKED", "only shard");
-    }
-
-    @Test
-    void anEmptyShardPassesAndANewClassKeepsTheCachedBase() throws Exception {
-        ShopProject shop = shop("CartTest");
-        assertThat(shard(shop, "1/2").ends(0).out()).contains("no tests in this shard");
-        shard(shop, "2/2").ends(0);
-        shop.postage("merge", "1.json", "2.json").ends(0);
 
         writeTest(shop, "NewTest");
+        CommandLineRun withNewClass = shard(shop, "1/2").ends(0);
 
-        assertThat(shard(shop, "2/2").ends(0).err()).contains("reusing the counts");
+        assertThat(withNewClass.err()).contains("reusing the counts");
+        assertThat(withNewClass.out()).contains("1 pass, 1 new");
         assertThat(shop.postage("merge", "1.json", "2.json").ends(2).err()).contains("different commits");
-        shard(shop, "1/2").ends(0);
-        assertThat(shop.postage("merge", "1.json", "2.json").ends(0).out()).contains("1 pass, 1 new");
     }
 
     @Test
-    void aSuiteFileOfTestNgRunsInTheFirstShardOnly() throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        shop.build(/* maven= */ true, "<suiteXmlFiles><file>suite.xml</file></suiteXmlFiles>");
-        shop.dependOn("org.testng:testng:7.10.2");
-        shop.write("suite.xml", """
+    void scenariosAndASuiteFileOfTestNgRunInTheFirstShardAndAnEmptyShardPasses() throws Exception {
+        ShopProject shop = MavenShop.withModules(folder, "suite", "tool");
+        String suiteFile = MavenShop.surefire("3.5.4", "<suiteXmlFiles><file>suite.xml</file></suiteXmlFiles>");
+        shop.write(
+                "suite/pom.xml",
+                MavenShop.MODULE.formatted("suite", MavenShop.dependency("org.testng:testng:7.10.2"), suiteFile));
+        shop.write("suite/suite.xml", """
                 <suite name="shop"><test name="cart"><classes><class name="CartTest"/></classes></test></suite>
                 """);
-        shop.write("src/test/java/CartTest.java", """
-                public class CartTest { @org.testng.annotations.Test public void adds() { Till.add(); } }
+        shop.write("suite/src/test/java/CartTest.java", """
+                public class CartTest { @org.testng.annotations.Test public void adds() { suite.Till.add(); } }
                 """);
-        writeTill(shop, 20);
+        shop.write("tool/src/main/java/Main.java", """
+                public class Main {
+                    public static void main(String[] a) { for (int i = Integer.parseInt(a[0]); i > 0; i--) tool.Till.add(); }
+                }
+                """);
+        shop.write("tool/postage.yaml", """
+                schema: 2
+                messages: 12
+                scenarios:
+                  - {name: checkout, main: Main, arguments: ['{n}'], delivery: 'tool.Till#add'}
+                """);
         shop.commit();
+        shop.till("suite", ShopProject.FEW - 1);
+        shop.till("tool", 10_000);
 
-        shard(shop, "1/2").ends(0);
-        assertThat(shard(shop, "2/2").ends(0).out()).contains("no tests in this shard");
-        assertThat(shop.postage("merge", "1.json", "2.json").ends(0).out()).contains("1 test: 1 pass");
+        assertThat(shard(shop, "1/2").ends(3).out()).contains("checkout", "TillTest.adds");
+        assertThat(shard(shop, "2/2").ends(0).out())
+                .contains("no tests in this shard")
+                .doesNotContain("checkout");
+        assertThat(shop.postage("merge", "1.json", "2.json").ends(3).out())
+                .contains("2 tests in 2 suites: 1 pass, 1 fail");
     }
 
     private ShopProject shop(String... tests) throws Exception {

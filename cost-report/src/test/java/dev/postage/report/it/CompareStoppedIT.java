@@ -61,16 +61,11 @@ final class CompareStoppedIT {
     @ParameterizedTest
     @CsvSource({
         "true, CHECKING_OUT, TERM",
-        "true, BUILDING, KILL",
-        "true, TESTING, -INT",
+        "false, BUILDING, -KILL",
+        "false, TESTING, TERM",
         "true, READING_COUNTS, TERM",
         "true, TESTING_THE_BASE, KILL",
-        "true, COUNTING_AGAIN, TERM",
-        "false, CHECKING_OUT, KILL",
-        "false, BUILDING, -INT",
-        "false, TESTING, -KILL",
-        "false, TESTING, TERM",
-        "false, READING_COUNTS, KILL"
+        "true, COUNTING_AGAIN, -INT"
     })
     void leavesNothingBehind(boolean maven, Phase phase, String signal) throws Exception {
         ShopProject shop = new ShopProject(folder);

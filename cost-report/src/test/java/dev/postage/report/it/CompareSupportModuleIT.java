@@ -1,22 +1,20 @@
 package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
-import java.nio.file.Files;
+import dev.postage.report.cost.Metric;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares changes of a server that only the tests of its client depend on. */
+/** Compares changes of servers that only the tests of their client depend on. */
 @Tag("ci")
 final class CompareSupportModuleIT {
-    private static final String NOTE = "Only tests depend on server";
-
-    private static final String SERVER = "server/src/main/java/server/Till.java";
-
     private static final String GUARDED = """
-            package server;
+            package guarded;
             public class Till {
                 static Object kept;
                 public static void add() { add(true); }
@@ -24,103 +22,68 @@ final class CompareSupportModuleIT {
             }
             """;
 
-    private static final String MODULE = """
-            <project>
-              <modelVersion>4.0.0</modelVersion>
-              <parent><groupId>com.acme</groupId><artifactId>shop</artifactId><version>1</version></parent>
-              <artifactId>%s</artifactId><dependencies>%s</dependencies>
-            </project>
-            """;
-
     private static final String ON_SERVER = """
             <dependency>
-              <groupId>com.acme</groupId><artifactId>server</artifactId><version>1</version><scope>test</scope>
+              <groupId>com.acme</groupId><artifactId>%s</artifactId><version>1</version><scope>test</scope>
             </dependency>
             """;
 
     @TempDir
     private Path folder;
 
+    /** Of the servers' own tests, one runs no main code, one misses the changed line, and one checks the change. */
     @Test
     void mavenFailsGrowthThatTheModulesOwnTestsDoNotRunEvenWithACachedBase() throws Exception {
-        ShopProject shop = maven("");
+        ShopProject shop = MavenShop.withModules(folder, "idle", "guarded", "tested", "client");
+        StringBuilder servers = new StringBuilder();
+        for (String server : List.of("idle", "guarded", "tested")) {
+            servers.append(ON_SERVER.formatted(server));
+            shop.till(server, 100_000);
+            shop.test("client", "test", server + "Test", server + ".Till.add();");
+        }
+        shop.write("client/pom.xml", MavenShop.MODULE.formatted("client", servers, ""));
+        shop.test("idle", "test", "TillTest", "");
+        shop.test("guarded", "test", "TillTest", "Till.add(false);");
+        shop.write("guarded/src/main/java/guarded/Till.java", GUARDED.formatted(1_000));
+        shop.commit();
         shop.compareIn("").ends(0);
-        shop.till("server", 200_000);
+        shop.write("guarded/src/main/java/guarded/Till.java", GUARDED.formatted(10_000));
+        shop.till("idle", 200_000);
+        shop.till("tested", 99_000);
 
-        CommandLineRun run = shop.compareIn("");
+        ComparisonResult found = ComparisonResult.of(shop, "", 3);
 
-        assertThat(run.err()).contains("reusing the counts of main");
-        assertThat(sentences(run.ends(3))).contains("100,000 -> 200,000", NOTE, "move it to a test-jar");
+        assertThat(found.run().err()).contains("reusing the counts of main");
+        assertThat(found.sentences())
+                .contains(
+                        "100,000 -> 200,000",
+                        "guarded.Till.add",
+                        "Only tests depend on guarded and idle, but",
+                        "move it to a test-jar",
+                        "3 changed methods: 3 checked");
+        assertThat(found.brokenBy("client.idleTest.adds")).isNotEmpty();
+        assertThat(found.brokenBy("client.guardedTest.adds")).isNotEmpty();
     }
 
     @Test
-    void failsGrowthInLinesThatTheModulesOwnTestsDoNotReach() throws Exception {
-        ShopProject shop = maven("Till.add(false);");
-        shop.write(SERVER, GUARDED.formatted(1_000));
+    void gradleChecksAChangedModuleWithoutTestsAndLeavesOutAnUnchangedOne() throws Exception {
+        ShopProject shop = GradleShop.withProjects(folder, "server", "peer", "client");
+        shop.write("client/build.gradle", "dependencies { testImplementation project(':server'), project(':peer') }");
+        shop.till("server", 2_000);
+        shop.till("peer", ShopProject.MANY);
+        shop.test("client", "test", "OrderTest", "Till.add(); server.Till.add(); peer.Till.add();");
         shop.commit();
-        shop.write(SERVER, GUARDED.formatted(10_000));
+        // a small gain needs no further run
+        shop.till("server", 1_990);
 
-        assertThat(sentences(shop.compareIn("").ends(3))).contains("server.Till.add", NOTE);
-    }
+        ComparisonResult found = ComparisonResult.of(shop, "", 0, "--require-checked");
 
-    @Test
-    void aChangedModuleHidesNoGrowthOfTheMainCode() throws Exception {
-        ShopProject shop = maven("");
-        shop.till("server", 99_000);
-        shop.till("client", 1_000);
-
-        assertThat(sentences(shop.compareIn("").ends(3)))
-                .contains("100 -> 1,000")
-                .doesNotContain(NOTE);
-    }
-
-    @Test
-    void aModuleStaysScaffoldingIfItsOwnTestsCheckTheChange() throws Exception {
-        ShopProject shop = maven("Till.add();");
-        shop.till("server", 99_000);
-
-        shop.compareIn("", "--require-checked", "--json", "../r.json").ends(0);
-
-        assertThat(Files.readString(folder.resolve("r.json"))).doesNotContain(NOTE);
-    }
-
-    @Test
-    void gradleChecksAModuleWithoutTests() throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        shop.build(/* maven= */ false, "");
-        shop.write("settings.gradle", "include 'server', 'client'");
-        shop.sh("mkdir server client && cp build.gradle server && mv build.gradle client"
-                + " && echo \"dependencies { testImplementation project(':server') }\" >>client/build.gradle");
-        commitCode(shop);
-        // a gain needs no further run
-        shop.till("server", 50_000);
-
-        shop.compareIn("", "--require-checked", "--json", "../r.json").ends(0);
-
-        assertThat(Files.readString(folder.resolve("r.json"))).contains(NOTE);
-    }
-
-    private ShopProject maven(String serverTest) throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        shop.build(/* maven= */ true, "");
-        shop.addToPom(
-                "</project>",
-                "<packaging>pom</packaging><modules><module>server</module><module>client</module></modules>");
-        shop.write("server/pom.xml", MODULE.formatted("server", ""));
-        shop.write("client/pom.xml", MODULE.formatted("client", ON_SERVER));
-        shop.test("server", "test", "TillTest", serverTest);
-        commitCode(shop);
-        return shop;
-    }
-
-    private static void commitCode(ShopProject shop) throws Exception {
-        shop.till("server", 100_000);
-        shop.till("client", 100);
-        shop.test("client", "test", "OrderTest", "Till.add(); server.Till.add();");
-        shop.commit();
-    }
-
-    private static String sentences(CommandLineRun run) {
-        return run.out().replaceAll("\\s+", " ");
+        assertThat(found.sentences()).contains("Only tests depend on server, but");
+        assertThat(found.report().suites().getFirst().limits())
+                .filteredOn(check -> check.measure().id() == Metric.BLOCKS)
+                .extracting(
+                        check -> check.baseline().orElseThrow().difference(),
+                        check -> check.actual().difference())
+                .containsOnly(tuple(2_010L, 2_000L));
     }
 }

@@ -13,6 +13,7 @@ final class MavenShop {
               <modules><module>core</module><module>app</module><module>tool</module></modules>
               <properties>
                 <maven.compiler.source>11</maven.compiler.source><maven.compiler.target>11</maven.compiler.target>
+                <argLine>-XX:TieredStopAtLevel=1</argLine>
               </properties>
               <dependencies><dependency>
                 <groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version>
@@ -50,9 +51,34 @@ final class MavenShop {
         return shop;
     }
 
+    /** The same parent with other modules, which all stand alone. */
+    static ShopProject withModules(Path folder, String... modules) throws IOException {
+        ShopProject shop = new ShopProject(folder);
+        String list = "<module>" + String.join("</module><module>", modules) + "</module>";
+        shop.write("pom.xml", PARENT.replaceFirst("<module>.*</module>", list));
+        shop.write(".mvn/jvm.config", ShopProject.BUILD_JVM);
+        for (String module : modules) {
+            plugins(shop, module, "");
+            shop.till(module, ShopProject.FEW);
+            shop.test(module, "test", "TillTest", "Till.add();");
+        }
+        return shop;
+    }
+
     /** Writes a module's POM with these plugins. */
     static void plugins(ShopProject shop, String module, String plugins) throws IOException {
         shop.write(module + "/pom.xml", MODULE.formatted(module, module.equals("app") ? CORE : "", plugins));
+    }
+
+    /** The XML for a library that is given as {@code GROUP:ARTIFACT:VERSION}. */
+    static String dependency(String library) {
+        return library.replaceFirst(
+                "(.*):(.*):(.*)",
+                "<dependency><groupId>$1</groupId><artifactId>$2</artifactId><version>$3</version></dependency>");
+    }
+
+    static String failsafe() {
+        return plugin("maven-failsafe-plugin", "3.5.4", execution("integration-test</goal><goal>verify"));
     }
 
     static String surefire(String version, String configuration) {

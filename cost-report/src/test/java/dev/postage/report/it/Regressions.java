@@ -1,9 +1,5 @@
 package dev.postage.report.it;
 
-import dev.postage.report.document.ReportDocument;
-import dev.postage.report.result.ChangedMethod;
-import dev.postage.report.result.Result;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -12,13 +8,17 @@ import java.util.Optional;
 
 /**
  * One comparison of a Maven project with many regressions, which several test classes share because it takes so many
- * builds. Each of them has its own package in the module {@code app}.
- *
- * @param details the whole text of the report, since one screen has room for only a few failures
+ * builds. Each of them has its own package in the module {@code app}, whose tests also use the module {@code peer}.
  */
-record Regressions(String details, Result report) {
-    private static final List<Map<String, String>> PARTS =
-            List.of(CompareRulesIT.FILES, CompareHotIT.FILES, CompareLambdasIT.FILES, CompareGeneratedIT.FILES);
+final class Regressions {
+    private static final List<Map<String, String>> PARTS = List.of(
+            CompareRulesIT.FILES,
+            CompareHotIT.FILES,
+            CompareLambdasIT.FILES,
+            CompareGeneratedIT.FILES,
+            CompareRecountIT.FILES,
+            CompareCausesIT.FILES,
+            CompareAcceptedIT.FILES);
 
     private static final String MODULE = """
             <project><modelVersion>4.0.0</modelVersion>
@@ -31,17 +31,14 @@ record Regressions(String details, Result report) {
               <scope>test</scope></dependency>
             """;
 
-    private static Optional<Regressions> compared = Optional.empty();
+    private static Optional<ComparisonResult> compared = Optional.empty();
+
+    private Regressions() {}
 
     /** Compares the project in this folder, unless an earlier test has done so. */
-    static synchronized Regressions compare(Path folder) throws Exception {
+    static synchronized ComparisonResult compare(Path folder) throws Exception {
         if (compared.isEmpty()) {
-            ShopProject shop = project(folder);
-            shop.compareIn("", "--hot", "Broker#route", "--json", "../r.json").ends(3);
-            compared = Optional.of(new Regressions(
-                    shop.detailsIn(""),
-                    ReportDocument.read(Files.readString(folder.resolve("r.json")))
-                            .result()));
+            compared = Optional.of(ComparisonResult.of(project(folder), "", 3, "--hot", "Broker#route"));
         }
         return compared.get();
     }
@@ -62,17 +59,8 @@ record Regressions(String details, Result report) {
         Map<String, String> files = new HashMap<>();
         PARTS.forEach(part -> part.forEach((name, text) -> files.put("app/" + name, text)));
         new TwoCommits(files).commitAndEdit(shop);
+        shop.till("peer", ShopProject.MANY - 10_000);
+        shop.commitOnBranch(CompareAcceptedIT.COMMIT_MESSAGE);
         return shop;
-    }
-
-    /** The details without their line breaks and columns. */
-    String sentences() {
-        return details.replaceAll("\\s+", " ");
-    }
-
-    List<ChangedMethod> methodsIn(String packageName) {
-        return report.findings(ChangedMethod.class).stream()
-                .filter(method -> method.code().className().startsWith(packageName + "."))
-                .toList();
     }
 }

@@ -18,9 +18,13 @@ record ShopProject(Path folder) {
     static final int FEW = 10;
     static final int MANY = 1_000_000;
 
-    /** A build tool runs for seconds, and spends much of that time loading its own classes. */
+    /**
+     * A build tool runs for seconds, and spends much of that time loading its own classes. Maven's prefix filter may
+     * ask the remote repository for its list in every build.
+     */
     static final String BUILD_JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m"
-            + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+            + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
+            + " -Daether.remoteRepositoryFilter.prefixes=false";
 
     private static final String COMMIT = "git -c user.name=Ann -c user.email=ann@acme.example commit -qm";
 
@@ -80,12 +84,7 @@ record ShopProject(Path folder) {
     /** Adds libraries to the Maven build, each as {@code GROUP:ARTIFACT:VERSION}. */
     void dependOn(String... libraries) throws IOException {
         for (String library : libraries) {
-            addToPom(
-                    "</dependencies>",
-                    library.replaceFirst(
-                            "(.*):(.*):(.*)",
-                            "<dependency><groupId>$1</groupId><artifactId>$2</artifactId>"
-                                    + "<version>$3</version></dependency>"));
+            addToPom("</dependencies>", MavenShop.dependency(library));
         }
     }
 

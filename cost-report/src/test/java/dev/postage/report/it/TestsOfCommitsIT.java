@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code upgrade --base --tests} on a project whose tests time out. */
 @Tag("ci")
+@Tag("alone")
 final class TestsOfCommitsIT {
     private static final String PARENT = """
             <project>
