@@ -1,7 +1,7 @@
 package dev.postage.frameworks.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.postage.frameworks.ServiceRun;
 import java.io.ByteArrayOutputStream;
@@ -28,7 +28,7 @@ enum Versions {
      * source. Skips the test if the property {@code library.versions} is set and does not list these versions.
      */
     ServiceRun run(Class<?> program, Path folder, String... arguments) throws IOException {
-        assumeThat(System.getProperty("library.versions", name())).contains(name());
+        assumeTrue(System.getProperty("library.versions", name()).contains(name()), "other versions were chosen");
         ServiceRun run = new ServiceRun(program, arguments);
         if (this == USUAL) {
             return run;
