@@ -50,7 +50,7 @@ public record SavedTestData(SavedSuite saved) {
         return digestOf(test).endsWith(FAILED);
     }
 
-    /** With its marks; empty if there is none. */
+    /** The digest of a test's saved data, including {@link #PARTIAL} and {@link #FAILED}; empty if there is none. */
     private String digestOf(TestCost test) {
         return saved.findAsWritten(test, Phase.COLD)
                 .flatMap(SavedSuite.Entry::details)

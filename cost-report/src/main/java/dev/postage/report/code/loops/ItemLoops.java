@@ -178,7 +178,7 @@ final class ItemLoops {
                         .anyMatch(item::equals);
     }
 
-    /** An association of anything else than the item is only loaded in the first turn. */
+    /** An association of anything but the item is only loaded in the first iteration. */
     private boolean loadsForItem(CallChain chain, Loop loop) {
         Set<AbstractInsnNode> ofItem = loop.item().map(Set::of).orElse(Set.of());
         List<Site> sites = chain.sites();
