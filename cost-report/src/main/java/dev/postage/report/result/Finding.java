@@ -5,6 +5,7 @@ import dev.postage.report.verdict.accept.Excess;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
