@@ -49,8 +49,8 @@ lane() {
       surefire agent -Djdk=17 "$(test_jvm 17)" -Dtest=JdkLinkageTest
       failsafe agent 17 each-jdk 'ConstructCostsIT#equalsTheIndependentCountWhenCompiled,EqualsOracleIT#*WhenCompiled'
       ;;
-    cost-report) failsafe cost-report 25 ci '*IT,!*Upgrade*IT,!PeersIT,!Compare*IT,!TestsOfCommitsIT' ;;
-    compare) failsafe cost-report 25 ci 'Compare*IT,TestsOfCommitsIT' ;;
+    cost-report) failsafe cost-report 25 ci '*IT,!*Upgrade*IT,!PeersIT,!Compare*IT' ;;
+    compare) failsafe cost-report 25 ci 'Compare*IT' ;;
     compare-sample)
       sample cost-report 'CompareFirstLookIT#leadsFromTheFirstList*' 'CompareEditedIT#maven*' 'CompareShardsIT#maven*' \
         'CompareMavenIT#buildsEachSideOnce*' CompareMethodsIT CompareStrictIT CompareRulesIT CompareGapsIT CompareLambdasIT \
