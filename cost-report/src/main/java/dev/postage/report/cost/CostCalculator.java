@@ -49,11 +49,19 @@ final class CostCalculator {
             return fromEachJvm(scenario, new Exactness.Once(), new PerJvmCosts(steady, false));
         }
         Exactness exactness = new ExactnessCheck(measurements, steady).exactness();
-        if (scenario.expectation() != Expectation.OPEN || exactness instanceof Exactness.Once) {
+        if (scenario.expectation() != Expectation.OPEN) {
             return fromRunDifference(scenario, exactness);
         }
+        return switch (exactness) {
+            case Exactness.Once _ -> fromRunDifference(scenario, exactness);
+            case Exactness.Identical _ -> ofSeveralJvms(scenario, exactness, /* agreed= */ true);
+            case Exactness.Differing _ -> ofSeveralJvms(scenario, exactness, /* agreed= */ false);
+        };
+    }
+
+    private Cost ofSeveralJvms(Scenario scenario, Exactness exactness, boolean agreed) {
         PerJvmCosts perJvm = PerJvmCosts.of(measurements);
-        boolean agreed = exactness instanceof Exactness.Identical;
+
         Cost cost = agreed ? fromRunDifference(scenario, exactness) : fromEachJvm(scenario, exactness, perJvm);
         if (!perJvm.middle() || dependsOnMessageCount(exactness)) {
             return cost;

@@ -37,10 +37,13 @@ record RetryUntilDecided(
 
     @Override
     public Step next(List<Run> made) throws RunException {
-        Step step = measurement.next(made);
-        if (!(step instanceof Done first)) {
-            return step;
-        }
+        return switch (measurement.next(made)) {
+            case Next next -> next;
+            case Done first -> afterFirstMeasurement(first, made);
+        };
+    }
+
+    private Step afterFirstMeasurement(Done first, List<Run> made) throws RunException {
         List<Run> retries = made.subList(first.runsUsed(), made.size());
         RunSet all = first.measurements().getFirst();
         for (Run retry : retries) {
@@ -120,11 +123,17 @@ record RetryUntilDecided(
      * number if the JVMs differ only outside the messages that are measured.
      */
     private static boolean isDecided(Judged judged) {
-        Verdict verdict = judged.verdict();
         Cost cost = judged.cost();
         boolean agreed =
                 cost.repeatable() && cost.stability().otherWindow().stream().allMatch(Cost::repeatable);
-        return agreed || !(verdict instanceof Verdict.Undecided || verdict instanceof Verdict.Breach);
+        return switch (judged.verdict()) {
+            case Verdict.Undecided _, Verdict.Breach _ -> agreed;
+            case Verdict.Pass _,
+                    Verdict.Improved _,
+                    Verdict.NotExact _,
+                    Verdict.NotComparable _,
+                    Verdict.NoBaseline _ -> true;
+        };
     }
 
     /** Without a delivery point only the difference of two runs means anything, so both are repeated. */

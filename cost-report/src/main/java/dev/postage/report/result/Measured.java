@@ -79,6 +79,24 @@ public record Measured(
                 scaling);
     }
 
+    /** A copy for a merged report, whose scenarios share other entries. */
+    Measured renamed(String unique, Map<String, String> ownEntries) {
+        return new Measured(
+                unique,
+                loop,
+                group,
+                costs,
+                certainty,
+                judgement,
+                causes,
+                coverage,
+                ownEntries,
+                fresh,
+                metricDetails,
+                sourceLines,
+                scaling);
+    }
+
     /** Whether it is a test with {@code @MessageCost}. Advice for it names no command line. */
     public boolean comesFromTest() {
         // without the property, only the name can tell

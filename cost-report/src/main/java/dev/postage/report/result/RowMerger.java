@@ -56,23 +56,10 @@ final class RowMerger {
 
     private Entry entry(String label, Draft draft, Entry entry, Map<String, String> common) {
         String name = unique(label, entry.name());
-        if (entry instanceof Failure failure) {
-            return new Failure(name, failure.failure());
-        }
-        Measured measured = (Measured) entry;
-        return new Measured(
-                name,
-                measured.loop(),
-                measured.group(),
-                measured.costs(),
-                measured.certainty(),
-                measured.judgement(),
-                measured.causes(),
-                measured.coverage(),
-                CommonFingerprint.without(draft.rows().entries(measured), common),
-                measured.fresh(),
-                measured.metricDetails(),
-                measured.sourceLines(),
-                measured.scaling());
+        return switch (entry) {
+            case Failure failure -> new Failure(name, failure.failure());
+            case Measured measured ->
+                measured.renamed(name, CommonFingerprint.without(draft.rows().entries(measured), common));
+        };
     }
 }

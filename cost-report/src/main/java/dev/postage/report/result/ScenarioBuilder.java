@@ -54,9 +54,10 @@ final class ScenarioBuilder {
     }
 
     private static Result.Entry entry(ScenarioResult result, Map<String, String> common) {
-        return result instanceof Judged judged
-                ? new ScenarioBuilder(judged).measured(common)
-                : new Result.Failure(result.scenario(), ((Failed) result).reason());
+        return switch (result) {
+            case Judged judged -> new ScenarioBuilder(judged).measured(common);
+            case Failed failed -> new Result.Failure(failed.scenario(), failed.reason());
+        };
     }
 
     private static Result.Surplus surplus(Surcharge surcharge) {
@@ -183,19 +184,14 @@ final class ScenarioBuilder {
     }
 
     private static Word word(Verdict verdict) {
-        if (verdict instanceof Verdict.Pass) {
-            return Word.PASS;
-        }
-        if (verdict instanceof Verdict.Improved) {
-            return Word.IMPROVED;
-        }
-        if (verdict instanceof Verdict.Breach) {
-            return Word.BREACH;
-        }
-        if (verdict instanceof Verdict.NoBaseline) {
-            return Word.NO_BASELINE;
-        }
-        // the JSON has no separate word for an undecided verdict
-        return verdict instanceof Verdict.NotComparable ? Word.NOT_COMPARABLE : Word.NOT_EXACT;
+        return switch (verdict) {
+            case Verdict.Pass _ -> Word.PASS;
+            case Verdict.Improved _ -> Word.IMPROVED;
+            case Verdict.Breach _ -> Word.BREACH;
+            case Verdict.NoBaseline _ -> Word.NO_BASELINE;
+            case Verdict.NotComparable _ -> Word.NOT_COMPARABLE;
+            // the JSON has no separate word for an undecided verdict
+            case Verdict.NotExact _, Verdict.Undecided _ -> Word.NOT_EXACT;
+        };
     }
 }

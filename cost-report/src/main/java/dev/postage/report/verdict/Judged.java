@@ -53,8 +53,11 @@ public record Judged(
 
     /** What the baseline recorded, if the cost is comparable with it. */
     public Optional<Recorded> comparable() {
-        boolean doubtful = verdict instanceof Verdict.NotExact || verdict instanceof Verdict.NotComparable;
-        return baseline.filter(_ -> !doubtful).flatMap(Baseline::entry);
+        return switch (verdict) {
+            case Verdict.Pass _, Verdict.Improved _, Verdict.Breach _, Verdict.Undecided _, Verdict.NoBaseline _ ->
+                baseline.flatMap(Baseline::entry);
+            case Verdict.NotExact _, Verdict.NotComparable _ -> Optional.empty();
+        };
     }
 
     /** Whether the cost passes and has exactly the steady instructions, objects and bytes of its baseline, method by method. */

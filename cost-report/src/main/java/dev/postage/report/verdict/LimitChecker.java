@@ -35,14 +35,23 @@ final class LimitChecker {
         Measure measure = limit.measure();
         Amount actual = cost.figures().amount(measure);
         Optional<Amount> before = comparable.map(recorded -> recorded.figures().amount(measure));
-        if (limit.bound() instanceof Bound.AtMost atMost) {
-            Allowance allowed = Allowance.of(atMost);
-            return new LimitCheck(limit, actual, before, Optional.of(allowed), outcome(allowed, cost, measure));
-        }
-        if (comparable.isEmpty()) {
-            return LimitCheck.unchecked(limit, actual, before);
-        }
-        Recorded baseline = comparable.get();
+        return switch (limit.bound()) {
+            case Bound.AtMost atMost -> {
+                Allowance allowed = Allowance.of(atMost);
+                yield new LimitCheck(limit, actual, before, Optional.of(allowed), outcome(allowed, cost, measure));
+            }
+            case Bound.Growth _ ->
+                comparable.isEmpty()
+                        ? LimitCheck.unchecked(limit, actual, before)
+                        : checkGrowth(limit, cost, comparable.get(), platform);
+        };
+    }
+
+    private static LimitCheck checkGrowth(
+            Limit limit, Cost cost, Recorded baseline, Optional<ScenarioOnPlatform.Share> platform) {
+        Measure measure = limit.measure();
+        Amount actual = cost.figures().amount(measure);
+        Optional<Amount> before = Optional.of(baseline.figures().amount(measure));
         Allowance allowed = limit.allowance(baseline.highest(measure)).wider(releaseDrift(measure, baseline, cost));
         Outcome outcome;
         if (DefaultLimits.isLenient(limit)) {

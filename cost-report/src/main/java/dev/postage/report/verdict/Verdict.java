@@ -107,11 +107,10 @@ public sealed interface Verdict {
 
         /** Whether part of the cost can still be compared, so that a limit broken by that part counts as broken. */
         default boolean ofAPart() {
-            return this instanceof OtherThreads
-                    || this instanceof OutdatedBaseline
-                    || this instanceof LaterWork
-                    || this instanceof UnmeasuredMetric
-                    || this instanceof LowerCoverage;
+            return switch (this) {
+                case OtherThreads _, OutdatedBaseline _, LaterWork _, UnmeasuredMetric _, LowerCoverage _ -> true;
+                case OtherFingerprint _, FailedClasses _, OtherUnit _, StoredState _, OtherMessages _ -> false;
+            };
         }
 
         /**

@@ -11,6 +11,7 @@ import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.RunMetadata;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
@@ -164,11 +165,13 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
     }
 
     private TestOutcome outcome(ScenarioResult result, Optional<TestEntry> entry, Meter meter) throws IOException {
-        if (!(result instanceof Judged judged)) {
-            return TestOutcome.of(result, settings(entry), Optional.empty());
-        }
-        boolean passedAlone = judged.baseline().isEmpty() && judged.verdict() instanceof Verdict.Pass;
-        return passedAlone && saves(entry) ? save(judged, entry, meter) : followRename(judged, entry, meter);
+        return switch (result) {
+            case Failed _ -> TestOutcome.of(result, settings(entry), Optional.empty());
+            case Judged judged -> {
+                boolean passedAlone = judged.baseline().isEmpty() && judged.verdict() instanceof Verdict.Pass;
+                yield passedAlone && saves(entry) ? save(judged, entry, meter) : followRename(judged, entry, meter);
+            }
+        };
     }
 
     boolean saves(Optional<TestEntry> entry) {

@@ -80,7 +80,14 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
      * @param alone the baseline's numbers from a JVM of its own, which must be within the fixed limits too
      */
     static boolean matchBaseline(Judged shared, Figures alone) {
-        boolean passes = shared.verdict() instanceof Verdict.Pass || shared.verdict() instanceof Verdict.Improved;
+        boolean passes = switch (shared.verdict()) {
+            case Verdict.Pass _, Verdict.Improved _ -> true;
+            case Verdict.Breach _,
+                    Verdict.Undecided _,
+                    Verdict.NotExact _,
+                    Verdict.NotComparable _,
+                    Verdict.NoBaseline _ -> false;
+        };
         return shared.repeatsBaseline()
                 || (passes
                         && meetsFixedLimits(shared, alone)

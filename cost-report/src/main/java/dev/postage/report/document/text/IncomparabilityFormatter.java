@@ -40,65 +40,61 @@ public final class IncomparabilityFormatter {
 
     /** Explains one obstacle to the comparison with the named baseline. */
     public static List<Reason> reasons(Obstacle obstacle, String baseline) {
-        if (obstacle instanceof Obstacle.OtherFingerprint other) {
-            boolean onlyPlatform =
-                    PlatformChange.obstaclesAmong(other.differences()).isEmpty();
-            return onlyPlatform ? platform(other.differences(), baseline) : conditions(other.differences(), baseline);
-        }
-        if (obstacle instanceof Obstacle.OutdatedBaseline outdated) {
-            return List.of(reason(outdated(outdated.measures(), baseline)));
-        }
-        if (obstacle instanceof Obstacle.FailedClasses failed) {
+        return switch (obstacle) {
+            case Obstacle.OtherFingerprint(List<Fingerprint.Difference> all) ->
+                PlatformChange.obstaclesAmong(all).isEmpty() ? platform(all, baseline) : conditions(all, baseline);
+            case Obstacle.OutdatedBaseline(List<Measure> measures) -> List.of(reason(outdated(measures, baseline)));
+            case Obstacle.FailedClasses failed -> failedClasses(failed);
+            case Obstacle.LowerCoverage lower -> List.of(reason(lowerCoverage(lower, baseline)));
+            case Obstacle.OtherUnit(Unit unit) ->
+                List.of(reason("Limits are in " + Unit.INSTRUCTIONS.label() + ", but this run counted " + unit.label()
+                        + ". Remove the program's own JIT flags, or give it a separate baseline."));
+            case Obstacle.StoredState(String metric) ->
+                List.of(
+                        reason("A run finds what earlier runs have stored: the same messages differ in " + metric
+                                + ", so the cost of one is unknown."),
+                        reason(
+                                "Have the program start with an empty store, or use new IDs in each run. Random IDs need"
+                                        + " the JVM option -Djava.util.secureRandomSeed=true, because Postage fixes the seeds."));
+            case Obstacle.OtherThreads others -> otherThreads(others);
+            case Obstacle.LaterWork later -> laterWork(later);
+            case Obstacle.UnmeasuredMetric unmeasured -> List.of(reason(unmeasured(unmeasured, baseline)));
+            case Obstacle.OtherMessages(long before, long now) ->
+                List.of(reason("This run measured " + PlainText.counted(now, "message") + ", but baseline " + baseline
+                        + " measured " + Numbers.whole(before)));
+        };
+    }
+
+    private static List<Reason> failedClasses(Obstacle.FailedClasses failed) {
+        return List.of(
+                new Reason(
+                        PlainText.counted(failed.classes().size(), "class")
+                                + " could not be instrumented, so the counts are a lower bound:",
+                        failed.classes().stream()
+                                .map(each -> each.className() + ": " + each.reason())
+                                .toList()),
+                reason("To get a verdict, remove the cause, for example by splitting a large method, or leave the"
+                        + " class out with --exclude."));
+    }
+
+    private static String lowerCoverage(Obstacle.LowerCoverage lower, String baseline) {
+        String what = lower.kind() == Obstacle.LowerCoverage.Kind.HIDDEN ? "hidden class" : "excluded class";
+        return PlainText.counted(lower.now(), what) + " ran uncounted, compared with " + Numbers.whole(lower.before())
+                + " when baseline " + baseline + " was recorded."
+                + " Work may have moved there. If that is intended, save the baseline again.";
+    }
+
+    private static List<Reason> laterWork(Obstacle.LaterWork later) {
+        if (later.more().instructions() <= 0) {
             return List.of(
-                    new Reason(
-                            PlainText.counted(failed.classes().size(), "class")
-                                    + " could not be instrumented, so the counts are a lower bound:",
-                            failed.classes().stream()
-                                    .map(each -> each.className() + ": " + each.reason())
-                                    .toList()),
-                    reason("To get a verdict, remove the cause, for example by splitting a large method, or leave the"
-                            + " class out with --exclude."));
+                    reason("The larger run cost less than the smaller one, so the cost of a message is unknown."),
+                    reason("Measure more messages, or name the handler with --delivery or --inside."));
         }
-        if (obstacle instanceof Obstacle.LowerCoverage lower) {
-            String what = lower.kind() == Obstacle.LowerCoverage.Kind.HIDDEN ? "hidden class" : "excluded class";
-            return List.of(reason(PlainText.counted(lower.now(), what) + " ran uncounted, compared with "
-                    + Numbers.whole(lower.before()) + " when baseline " + baseline + " was recorded."
-                    + " Work may have moved there. If that is intended, save the baseline again."));
-        }
-        if (obstacle instanceof Obstacle.OtherUnit other) {
-            return List.of(reason("Limits are in " + Unit.INSTRUCTIONS.label() + ", but this run counted "
-                    + other.unit().label()
-                    + ". Remove the program's own JIT flags, or give it a separate baseline."));
-        }
-        if (obstacle instanceof Obstacle.StoredState stored) {
-            return List.of(
-                    reason("A run finds what earlier runs have stored: the same messages differ in " + stored.metric()
-                            + ", so the cost of one is unknown."),
-                    reason("Have the program start with an empty store, or use new IDs in each run. Random IDs need the"
-                            + " JVM option -Djava.util.secureRandomSeed=true, because Postage fixes the seeds."));
-        }
-        if (obstacle instanceof Obstacle.OtherThreads others) {
-            return otherThreads(others);
-        }
-        if (obstacle instanceof Obstacle.LaterWork later) {
-            if (later.more().instructions() <= 0) {
-                return List.of(
-                        reason("The larger run cost less than the smaller one, so the cost of a message is unknown."),
-                        reason("Measure more messages, or name the handler with --delivery or --inside."));
-            }
-            return List.of(
-                    reason("Work continues after the last message has been handled, and is not included in these"
-                            + " counts: "
-                            + Numbers.perMessage(new Amount(later.more().instructions(), later.messages()))
-                            + " instructions per message."),
-                    reason("Remove the delivery point to compare whole runs, or name the method that does this work."));
-        }
-        if (obstacle instanceof Obstacle.UnmeasuredMetric unmeasured) {
-            return List.of(reason(unmeasured(unmeasured, baseline)));
-        }
-        Obstacle.OtherMessages messages = (Obstacle.OtherMessages) obstacle;
-        return List.of(reason("This run measured " + PlainText.counted(messages.now(), "message") + ", but baseline "
-                + baseline + " measured " + Numbers.whole(messages.before())));
+        return List.of(
+                reason("Work continues after the last message has been handled, and is not included in these counts: "
+                        + Numbers.perMessage(new Amount(later.more().instructions(), later.messages()))
+                        + " instructions per message."),
+                reason("Remove the delivery point to compare whole runs, or name the method that does this work."));
     }
 
     private static List<Reason> platform(List<Fingerprint.Difference> differences, String baseline) {
