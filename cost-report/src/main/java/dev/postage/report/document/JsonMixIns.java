@@ -119,6 +119,7 @@ final class JsonMixIns {
             Map.entry(LargeGrowth.Part.class, KebabCase.class),
             Map.entry(Waiver.Granted.class, WaiverShape.class),
             Map.entry(TestSuite.Check.class, TestCheckShape.class),
+            Map.entry(Coverage.Kind.class, KebabCase.class),
             Map.entry(Waiver.class, KebabCase.class),
             Map.entry(Note.Topic.class, KebabCase.class),
             Map.entry(Unchecked.class, KebabCase.class),
@@ -287,7 +288,8 @@ final class JsonMixIns {
             List<Coverage.Uncounted> excluded,
             List<Coverage.Uncounted> failed) {}
 
-    private record UncountedShape(@JsonProperty("class") String className, String reason) {}
+    private record UncountedShape(
+            @JsonProperty("class") String className, String reason, Optional<Coverage.Kind> kind) {}
 
     private record SiteShape(
             @JsonProperty("class") String className,

@@ -1,6 +1,7 @@
 package dev.postage.report.document;
 
 import dev.postage.report.result.QueryFinding;
+import dev.postage.report.runs.Coverage;
 import dev.postage.report.verdict.Waiver;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -24,13 +25,20 @@ final class LegacySentences {
                                 reasonOf(check.path("waiver").asString(""))));
             }
         }
-        for (JsonNode parent : root.findParents("inBaseline")) {
-            if (parent instanceof ObjectNode obstacle && obstacle.has("reason") && !obstacle.has("lacksSizes")) {
-                obstacle.put(
-                        "lacksSizes",
-                        obstacle.path("reason").asString("").startsWith("A limit on complexity needs the cost"));
+        for (JsonNode parent : root.findParents("reason")) {
+            String reason = parent.path("reason").asString("");
+            if (parent instanceof ObjectNode obstacle && obstacle.has("inBaseline") && !obstacle.has("lacksSizes")) {
+                obstacle.put("lacksSizes", reason.startsWith("A limit on complexity needs the cost"));
+            } else if (parent instanceof ObjectNode code && code.has("class") && !code.has("kind")) {
+                kindOf(reason).ifPresent(kind -> code.set("kind", DocumentMapper.JSON.valueToTree(kind)));
             }
         }
+    }
+
+    private static Optional<Coverage.Kind> kindOf(String reason) {
+        return reason.startsWith("outside the main code, ")
+                ? Optional.of(Coverage.Kind.FOREIGN_INITIALISER)
+                : new Coverage.Uncounted("", reason).kind();
     }
 
     /** A sentence that has been reworded since is still shown, but decides nothing. */

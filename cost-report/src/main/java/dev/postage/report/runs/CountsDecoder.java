@@ -9,6 +9,7 @@ import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.ThreadCounts;
+import dev.postage.agent.counts.UncountedCode;
 import dev.postage.report.runs.time.InstructionWork;
 import dev.postage.report.runs.time.Work;
 import java.util.ArrayList;
@@ -200,5 +201,14 @@ public final class CountsDecoder {
 
     private long scaled(int metric, long value) {
         return isWork(labels.get(metric)) ? Math.multiplyExact(value, InstructionWork.WHOLE) : value;
+    }
+
+    /** A counts file has the kind of uncounted code only in these phrases, which are therefore part of its format. */
+    static Optional<Coverage.Kind> kindOf(String reason) {
+
+        if (reason.startsWith("excluded by option")) {
+            return Optional.of(Coverage.Kind.BY_OPTION);
+        }
+        return reason.endsWith(UncountedCode.TRACED) ? Optional.of(Coverage.Kind.TRACED) : Optional.empty();
     }
 }

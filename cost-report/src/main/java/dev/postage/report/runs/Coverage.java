@@ -1,6 +1,7 @@
 package dev.postage.report.runs;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -45,6 +46,27 @@ public record Coverage(
      *
      * @param className binary name with dots; one method is named as {@code class#method(descriptor)}
      * @param reason one sentence
+     * @param kind empty for any other reason
      */
-    public record Uncounted(String className, String reason) {}
+    public record Uncounted(String className, String reason, Optional<Kind> kind) {
+        /** As a counts file has it. */
+        public Uncounted(String className, String reason) {
+            this(className, reason, CountsDecoder.kindOf(reason));
+        }
+
+        public boolean is(Kind other) {
+            return kind.equals(Optional.of(other));
+        }
+    }
+
+    /** Why code is not counted. */
+    public enum Kind {
+
+        /** The user has excluded it. */
+        BY_OPTION,
+        /** It could not be instrumented, but reports who runs it. Any other failure may affect every row. */
+        TRACED,
+        /** The same for the static initialiser of a library or a test. */
+        FOREIGN_INITIALISER
+    }
 }

@@ -19,7 +19,6 @@ import java.util.function.Predicate;
  * @param backgroundRuns how often that has happened since the first request
  */
 public record UncountedRuns(Map<String, String> byRow, String inBackground, long backgroundRuns) {
-    private static final String FOREIGN = "outside the main code, ";
 
     static UncountedRuns in(RawCounts counts) {
         Map<String, String> byRow = new HashMap<>();
@@ -92,20 +91,23 @@ public record UncountedRuns(Map<String, String> byRow, String inBackground, long
 
     /** Whether the code reports who runs it. Any other failure may affect every row. */
     public static boolean isTraced(Coverage.Uncounted code) {
-        return code.reason().endsWith(UncountedCode.TRACED);
+        return code.is(Coverage.Kind.TRACED) || isForeignInitialiser(code);
     }
 
     /** The same code, with a reason that says so if it is the static initialiser of a library or a test. */
     public static Coverage.Uncounted marked(Coverage.Uncounted code, Predicate<String> isMainClass) {
         int end = code.className().indexOf("#<clinit>");
         return end > 0 && isTraced(code) && !isMainClass.test(code.className().substring(0, end))
-                ? new Coverage.Uncounted(code.className(), FOREIGN + code.reason())
+                ? new Coverage.Uncounted(
+                        code.className(),
+                        "outside the main code, " + code.reason(),
+                        Optional.of(Coverage.Kind.FOREIGN_INITIALISER))
                 : code;
     }
 
     /** Whether it was {@link #marked}. No test is charged for such code, and no change is blamed for it. */
     public static boolean isForeignInitialiser(Coverage.Uncounted code) {
-        return code.reason().startsWith(FOREIGN);
+        return code.is(Coverage.Kind.FOREIGN_INITIALISER);
     }
 
     /** As the code reports itself: without a descriptor. */

@@ -6,6 +6,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.result.Differences;
 import dev.postage.report.result.Note;
+import dev.postage.report.runs.Coverage;
 import dev.postage.report.verdict.ComplexityLimits;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
@@ -69,6 +71,20 @@ final class LegacySentencesTest {
 
         assertThat(read(tree(obstacle), Obstacle.class)).isEqualTo(obstacle);
         assertThat(read(tree(obstacle).without("lacksSizes"), Obstacle.class)).isEqualTo(obstacle);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            excluded by option shop.*                                         | BY_OPTION
+            too large (only its callers are affected)                         | TRACED
+            outside the main code, too large (only its callers are affected)  | FOREIGN_INITIALISER
+            too large                                                         |
+            """)
+    void uncountedCodeIsReadWithOrWithoutItsKind(String reason, Coverage.Kind kind) {
+        Coverage.Uncounted code = new Coverage.Uncounted("a.B", reason, Optional.ofNullable(kind));
+
+        assertThat(read(tree(code), Coverage.Uncounted.class)).isEqualTo(code);
+        assertThat(read(tree(code).without("kind"), Coverage.Uncounted.class)).isEqualTo(code);
     }
 
     @ParameterizedTest

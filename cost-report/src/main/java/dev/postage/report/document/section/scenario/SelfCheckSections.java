@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -36,7 +37,6 @@ import java.util.stream.Collectors;
  */
 public final class SelfCheckSections {
     /** How the agent's reason for a class starts if the user excluded it. */
-    private static final String EXCLUDED_BY_USER = "excluded by option";
 
     /** Bytes that the JVM allocates by itself get a note from one in so many counted bytes. */
     private static final int NOTABLE_FRACTION = 20;
@@ -65,7 +65,7 @@ public final class SelfCheckSections {
                 .forEach(notes::add);
         report.measured().forEach(measured -> madeByVmNote(measured).ifPresent(notes::add));
         String excluded = exclusionReasons(
-                report.measured().stream().map(Measured::coverage).toList(), EXCLUDED_BY_USER);
+                report.measured().stream().map(Measured::coverage).toList(), code -> code.is(Coverage.Kind.BY_OPTION));
         if (!excluded.isEmpty()) {
             notes.add("Some classes were not counted (" + excluded + ").");
         }
@@ -132,7 +132,7 @@ public final class SelfCheckSections {
                             Numbers.whole(coverage.failed().size()),
                             Numbers.whole(coverage.hiddenUncounted()),
                             Numbers.whole(coverage.excluded().size()))
-                    .text(exclusionReasons(List.of(coverage), ""));
+                    .text(exclusionReasons(List.of(coverage), _ -> true));
         }
         return new Content()
                 .labelled("", table)
@@ -176,7 +176,7 @@ public final class SelfCheckSections {
 
     private static List<String> coverageTotals(Result report) {
         List<Coverage> all = report.measured().stream().map(Measured::coverage).toList();
-        String reasons = exclusionReasons(all, "");
+        String reasons = exclusionReasons(all, _ -> true);
         return List.of(
                 "Counted " + range(all, Coverage::classes, "class") + ", including "
                         + range(all, Coverage::hiddenCounted, "hidden class") + "; "
@@ -193,12 +193,12 @@ public final class SelfCheckSections {
         return from + PlainText.counted(sizes.getMax(), noun);
     }
 
-    /** Each reason that starts with the prefix, with the highest number of classes that one run excluded for it. */
-    private static String exclusionReasons(List<Coverage> coverages, String prefix) {
+    /** Each reason among these classes, with the highest number of classes that one run excluded for it. */
+    private static String exclusionReasons(List<Coverage> coverages, Predicate<Coverage.Uncounted> wanted) {
         Map<String, Long> highest = new TreeMap<>();
         for (Coverage coverage : coverages) {
             coverage.excluded().stream()
-                    .filter(excluded -> excluded.reason().startsWith(prefix))
+                    .filter(wanted)
                     .collect(Collectors.groupingBy(Coverage.Uncounted::reason, Collectors.counting()))
                     .forEach((reason, classes) -> highest.merge(reason, classes, Math::max));
         }
