@@ -93,8 +93,7 @@ final class StoredResultsTest extends ReadCommandFixture {
     void aResultIsReadWholeAndKeepsItsVerdict(StoredRelease release, String name, int exitCode, String finding)
             throws Exception {
         release.copyTo(folder);
-        assertThat(ReportDocument.of(ReportDocument.read(text(name)).result()).json())
-                .isEqualTo(text(name));
+        assertThat(writtenAgain(name)).isEqualTo(text(name));
         assertThat(run(exitCode, "merge", name, "-o", "report.html").out()).contains(finding);
     }
 
@@ -102,9 +101,7 @@ final class StoredResultsTest extends ReadCommandFixture {
     void shardsAreReadWholeAndMergeAsTheyDid() throws Exception {
         new StoredRelease("14fe90ba").copyTo(folder);
         for (String shard : List.of("shard-1.json", "shard-2.json")) {
-            assertThat(ReportDocument.of(ReportDocument.read(text(shard)).result())
-                            .json())
-                    .isEqualTo(text(shard));
+            assertThat(writtenAgain(shard)).isEqualTo(text(shard));
         }
 
         run(3, "merge", "shard-1.json", "shard-2.json", "--json", "now.json");
@@ -156,5 +153,11 @@ final class StoredResultsTest extends ReadCommandFixture {
                         .suites()
                         .get(0)
                         .limits());
+    }
+
+    /** Without the reasons of waivers, which these releases only stored as sentences. */
+    private String writtenAgain(String name) throws Exception {
+        Result result = ReportDocument.read(text(name)).result();
+        return ReportDocument.of(result).json().replaceAll(" *\"waiverReason\" : .*\n", "");
     }
 }
