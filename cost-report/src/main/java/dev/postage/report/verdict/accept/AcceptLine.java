@@ -35,6 +35,10 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
     private static final Pattern WITH_AMOUNT =
             Pattern.compile("(?is)(.+?)(\\hand)?\\hup to ([0-9]{1,30}(?:\\.[0-9]{1,9})?) more ([a-z ]*[a-z])" + END);
 
+    private static final Pattern LAMBDA = Pattern.compile("^lambda\\$(.+)\\$\\w+$|\\$lambda[$-].*");
+    private static final Pattern IN_CONSTRUCTOR = Pattern.compile("#(new|_init_)$");
+    private static final Pattern IN_INITIALISER = Pattern.compile("#static$");
+
     /** Whether the text is meant to be such a line, even if it is malformed. */
     public static boolean isIntended(String text) {
         return text.matches(START + ".*");
@@ -71,7 +75,7 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
     /** What a line calls a method, a class or a jar. A lambda goes by its method, and a class has no {@code $} for a shell to expand. */
     public static String nameOf(String className, Optional<String> method) {
         Optional<String> written = method.map(SourceNames::withoutAspectJSuffix)
-                .map(name -> name.replaceAll("^lambda\\$(.+)\\$\\w+$|\\$lambda[$-].*", "$1"));
+                .map(name -> LAMBDA.matcher(name).replaceAll("$1"));
         return (className + written.map(name -> "#" + name).orElse("")).replace('$', '.');
     }
 
@@ -79,7 +83,8 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
      * Turns the {@linkplain #nameOf name} of a lambda in a constructor or a static initialiser into that of its method.
      */
     public static String ownerOf(String name) {
-        return name.replaceFirst("#(new|_init_)$", "#<init>").replaceFirst("#static$", "#<clinit>");
+        String constructor = IN_CONSTRUCTOR.matcher(name).replaceFirst("#<init>");
+        return IN_INITIALISER.matcher(constructor).replaceFirst("#<clinit>");
     }
 
     /** Whether it is about this name, also as a terminal that only knows ASCII prints it. */
