@@ -98,7 +98,10 @@ final class Measurement {
         context.publishReportEntry("cost", text);
     }
 
-    /** Leaves a file in place of the result, so that {@code postage upgrade} can tell a failed test from one that did not run. */
+    /**
+     * Leaves a file in place of the result, so that {@code postage upgrade} can distinguish a failed test from one that
+     * did not run.
+     */
     private void failed(Throwable reason) throws IOException {
         boolean aborted = reason instanceof TestAbortedException
                 || reason.getClass().getSimpleName().equals("AssumptionViolatedException");

@@ -23,7 +23,7 @@ public final class PostageAllocations {
         }
     }
 
-    /** The same in a JVM with buffers. */
+    /** Counts a new one-dimensional array in a JVM with buffers. */
     @DontInline
     public static void array(int length, int classNumber, int slot, int type) {
         PostageCounters.add(1, classNumber, slot);

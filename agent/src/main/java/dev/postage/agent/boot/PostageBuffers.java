@@ -19,7 +19,10 @@ public final class PostageBuffers {
 
     public static final int BLOCKS = LENGTH / BLOCK;
 
-    /** Buffers take at most one part in this many of the heap. Whoever gets none counts on the pages, which is slower. */
+    /**
+     * Buffers take at most the heap size divided by this. A thread without a buffer counts on the pages, which is
+     * slower.
+     */
     private static final int HEAP_PARTS = 32;
 
     private static final int MOST_BUFFERS = 1024;

@@ -2,10 +2,10 @@ package dev.postage.agent.boot;
 
 /** Passes on what a program does that may involve the outside world, before it takes effect. Nothing here is counted. */
 public final class PostageContacts {
-    /** The same as {@code contact.Event.READS_DATE}. */
+    /** Must equal {@code contact.Event.READS_DATE}. */
     private static final int READS_DATE = 0;
 
-    /** The same as {@code contact.Event.DRAWS_RANDOM}. */
+    /** Must equal {@code contact.Event.DRAWS_RANDOM}. */
     private static final int DRAWS_RANDOM = 1;
 
     /** The classes that were reported to draw random numbers. A race may report one twice or overwrite it, which is harmless. */

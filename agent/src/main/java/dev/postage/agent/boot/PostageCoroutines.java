@@ -48,7 +48,7 @@ public final class PostageCoroutines {
             slice.borrowedDepth = 0;
             PostageInside.setDepth(state, state.insideDepth + 1);
         } else {
-            // a followed task that completes a coroutine goes on to resume its caller, which is not part of the task
+            // a followed task that completes a coroutine then resumes its caller, which is not part of the task
             if (state.taskDepth > 0 && state.insideDepth == 1) {
                 PostageInside.setDepth(state, 0);
             }
@@ -109,7 +109,7 @@ public final class PostageCoroutines {
         PostageThread state = PostageThreads.current().primary();
         Object testCase = state.lambdaTestCase;
         state.lambdaTestCase = null;
-        // nothing is around it: a nested test is no part of its container
+        // nothing is around it: a nested test is not part of its container
         begin(state, PostageSuspendCall.create(null, PostageSuspendCall.LAMBDA_TEST, 0, false, testCase), completion);
     }
 

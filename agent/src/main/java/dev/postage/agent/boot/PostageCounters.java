@@ -95,7 +95,7 @@ public final class PostageCounters {
         addToPage(amount & UNSIGNED, classNumber, slot);
     }
 
-    /** The same for any amount. */
+    /** Adds an amount of any size to a slot, in a JVM with buffers. */
     public static void add(long amount, int classNumber, int slot) {
         if (amount >>> Integer.SIZE == 0) {
             add((int) amount, classNumber, slot);
@@ -119,7 +119,10 @@ public final class PostageCounters {
         }
     }
 
-    /** Does all that a buffered method needs when an exception leaves it, and returns that. C2 compiles even unused handlers. */
+    /**
+     * Does all that a buffered method needs when an exception leaves it, and returns the exception to rethrow. C2
+     * compiles even unused handlers.
+     */
     @DontInline
     public static Throwable unwinds(Throwable thrown, int instructions, int classNumber, int slot) {
         PostageInvocations.unwinds(thrown);

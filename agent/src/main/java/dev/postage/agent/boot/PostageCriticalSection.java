@@ -32,7 +32,9 @@ final class PostageCriticalSection {
     /** What the locking method had run, but not yet added to its counter. */
     private long pendingBefore;
 
-    /** Where the thread was counting. One-time work and other requests are counted elsewhere, and are left out. */
+    /**
+     * The sheet in which the thread was counting. One-time work and other requests use other sheets, and are left out.
+     */
     private PostageSheet sheet;
 
     private PostagePathTracker paths;

@@ -179,7 +179,7 @@ public final class PostageDeliveries {
                 PostageThreads.unmute(muted);
             }
         }
-        // last, so that the agent's record of this call is no part of the peak
+        // last, so that the agent's record of this call is not part of the peak
         if (delivery && state.deliveryDepth == 1) {
             PostagePeak.begins(PostagePeak.DELIVERY);
         }

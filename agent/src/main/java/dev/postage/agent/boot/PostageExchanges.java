@@ -35,7 +35,7 @@ public final class PostageExchanges {
         }
     }
 
-    /** Called before a read. If that finds no data, the wait goes on in a selector or a parked thread. */
+    /** Called before a read. If that finds no data, the wait continues in a selector or a parked thread. */
     public static void reads(int descriptor, int kind) {
         PostageSocket socket = find(descriptor, kind);
         if (socket != null && !socket.accepted && socket.waitingSinceNs == 0) {
@@ -73,7 +73,7 @@ public final class PostageExchanges {
         }
     }
 
-    /** These items belong to no method, so call trees do without them. */
+    /** Adds an amount to an item. Such items belong to no method, so they are not recorded with call trees. */
     static void record(int item, int slot, long amount) {
         if (item >= 0 && amount > 0 && !PostageTree.on && PostageThreads.current().primaryCounters == null) {
             PostageCounters.page(item)[slot] += amount;

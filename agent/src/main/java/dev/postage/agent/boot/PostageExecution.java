@@ -2,7 +2,7 @@ package dev.postage.agent.boot;
 
 /** A running invocation of a test or listener, with the state that its thread has to restore afterwards. */
 public class PostageExecution {
-    /** Identifies the test or listener; opaque to this package. Null for a call that turned out to be no test. */
+    /** Identifies the test or listener; opaque to this package. Null for a call that turned out not to be a test. */
     public final Object statistics;
 
     /** The enclosing invocation, or null. */
@@ -11,7 +11,10 @@ public class PostageExecution {
     /** The run of a test that this is, or that has handed this work over; otherwise null. */
     public PostageTest test;
 
-    /** Where it is counted; null if it is counted by call path, or as part of an enclosing invocation. */
+    /**
+     * The sheet in which this execution is counted; null if it is counted by call path, or as part of an enclosing
+     * invocation.
+     */
     public PostageSheet sheet;
 
     /** The sheet on which the thread counted before; null for the thread's own pages. */
@@ -29,7 +32,10 @@ public class PostageExecution {
     /** Whether it is a set-up inside which the framework runs tests. */
     public boolean container;
 
-    /** Whether it is no part of what its thread was counting for before, as a test is no part of its container. */
+    /**
+     * Whether this execution is separate from what its thread was counting before, as a test is separate from its
+     * container.
+     */
     public boolean separate;
 
     /** The set-up that a {@link #separate} invocation interrupts, or null. */

@@ -174,7 +174,7 @@ public final class PostageFastPath {
         PostageMethodCosts.ends(classNumber, number, false);
     }
 
-    /** It may be another thread's. */
+    /** The most recently used state in the current thread's slot, which may be another thread's. */
     @ForceInline
     private static PostageThread recentState() {
         return PostageThreads.RECENT[PostageThreads.recentIndex(Thread.currentThread())];
@@ -187,7 +187,7 @@ public final class PostageFastPath {
         return state.thread == Thread.currentThread() ? state.methodMeter : null;
     }
 
-    /** Whether it is the current thread's, in one-time work or a long test. Any other work is given a meter. */
+    /** Whether a state is the current thread's, in one-time work or a long test. Any other work is given a meter. */
     @ForceInline
     private static boolean needsNoMeter(PostageThread state) {
         return state.methodMeter == null && state.sheet != null && state.thread == Thread.currentThread();
@@ -237,7 +237,11 @@ public final class PostageFastPath {
         return true;
     }
 
-    /** The same for the end of a call, which has run so many instructions of its own that are not counted yet. */
+    /**
+     * Ends a call. Returns false, and changes nothing, if the call needs the plain path.
+     *
+     * @param own the call's own instructions that have not been counted yet
+     */
     @ForceInline
     private static boolean pop(PostageMethodMeter meter, int classNumber, int number, long own) {
         if (meter == null || meter.leaf != 0 || meter.top == 1 || !hasOrdinaryCost(meter)) {
@@ -268,7 +272,7 @@ public final class PostageFastPath {
         return true;
     }
 
-    /** Whether the frame on top is only charged for instructions, objects and arrays, and is no first use. */
+    /** Whether the frame on top is only charged for instructions, objects and arrays, and is not a first use. */
     @ForceInline
     private static boolean hasOrdinaryCost(PostageMethodMeter meter) {
         return meter.top > meter.framesWithRare

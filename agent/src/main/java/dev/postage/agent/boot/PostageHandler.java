@@ -9,7 +9,7 @@ public class PostageHandler {
     /** Whether a call has ended. Until then, it may be a loop that runs as long as the program. */
     public volatile boolean returned;
 
-    /** Bit n is set if it is known to be no handler in a request that has entered n handlers. */
+    /** Bit n is set if it is known not to be a handler in a request that has entered n handlers. */
     public volatile int rejectedAt;
 
     public PostageHandler(boolean accepted) {

@@ -1,8 +1,8 @@
 package dev.postage.agent.boot;
 
 /**
- * Watches the methods of the program's own code that could be handlers of a framework that the agent does not know. Most of their calls
- * are inside a request or known to be no messages, and those must cost next to nothing.
+ * Watches the methods of the program's own code that could be handlers of a framework that the agent does not know.
+ * Most of their calls are inside a request or known not to be messages, and those must cost next to nothing.
  */
 public final class PostageHandlers {
 
@@ -38,7 +38,7 @@ public final class PostageHandlers {
         }
     }
 
-    /** A thread that a handler has started, as on a new connection, may go on to receive messages of its own. */
+    /** A thread that a handler has started, as on a new connection, may later receive messages of its own. */
     private static boolean isFree(PostageThread state) {
         PostageSlice slice = state.requestSlice;
         return state.currentInvocation == null

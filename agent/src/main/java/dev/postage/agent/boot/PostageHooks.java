@@ -59,7 +59,7 @@ public abstract class PostageHooks {
     protected abstract void setUpBegins(
             PostageThread state, int classNumber, int method, Object self, boolean container);
 
-    /** It leaves that method. */
+    /** A thread leaves a set-up method. */
     protected abstract void setUpEnds(PostageThread state, boolean thrown);
 
     /** The thread runs main code for no test or request, and has no meter. */

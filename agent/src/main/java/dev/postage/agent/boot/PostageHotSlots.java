@@ -14,7 +14,7 @@ public final class PostageHotSlots {
     /** Below the 5,000 calls after which C2 compiles a method, and above what most startup code reaches. */
     private static final int HOT_USES = 4_000;
 
-    /** How much a use weighs once a service has started, because what runs then is likely to go on running. */
+    /** How much a use weighs once a service has started, because what runs then is likely to keep running. */
     private static final int SERVING_WEIGHT = 8;
 
     /** Classes with higher numbers have no hot slots. */

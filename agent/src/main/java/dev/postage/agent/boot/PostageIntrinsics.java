@@ -29,7 +29,7 @@ public final class PostageIntrinsics {
         return range(from, found < 0 ? to : found + matchLength, width);
     }
 
-    /** The same for a search of a whole string. */
+    /** The bytes that a search of a whole string has examined. */
     public static long searched(int found, byte[] text, int width, byte[] wanted, int wantedWidth) {
         int length = text.length / width;
         int matchLength = wanted.length / wantedWidth;
@@ -54,7 +54,7 @@ public final class PostageIntrinsics {
         return one == other || one == null || other == null ? 0 : equalStrings(equal, one, other);
     }
 
-    /** The same for characters. */
+    /** The bytes that a comparison of two character arrays has examined. */
     public static long equalArrays(boolean equal, char[] one, char[] other) {
         if (one == other || one == null || other == null || one.length != other.length) {
             return 0;
@@ -78,7 +78,7 @@ public final class PostageIntrinsics {
         return length;
     }
 
-    /** The same for strings of different widths, in bytes of the narrow one. */
+    /** The bytes that a comparison of two strings of different widths has examined in the narrow one. */
     public static long comparedMixed(byte[] latin1, byte[] utf16) {
         int length = latin1.length < utf16.length / 2 ? latin1.length : utf16.length / 2;
         for (int i = 0; i < length; i++) {
@@ -99,7 +99,10 @@ public final class PostageIntrinsics {
         return range(0, length, 1);
     }
 
-    /** The same, given a number of leading ASCII bytes that compiled code may understate. */
+    /**
+     * The bytes up to and including the first that is not ASCII, given a number of leading ASCII bytes that compiled
+     * code may understate.
+     */
     public static long ascii(int leading, byte[] bytes, int from, int length) {
         return ascii(leading != length, bytes, from, length);
     }

@@ -85,22 +85,22 @@ public final class PostageInvocations {
         }
     }
 
-    /** The same for an {@code int} or a narrower type. */
+    /** Records a test's argument of type {@code int} or a narrower type. */
     public static void argument(int value) {
         argument((long) value);
     }
 
-    /** The same for a {@code float}. */
+    /** Records a test's argument of type {@code float}. */
     public static void argument(float value) {
         argument((double) value);
     }
 
-    /** The same for a {@code double}, to three decimals. */
+    /** Records a test's argument of type {@code double}, to three decimals. */
     public static void argument(double value) {
         argument((long) (value * 1_000));
     }
 
-    /** The same for an object, which may be null. */
+    /** Records a test's argument that is an object or null. */
     public static void argument(Object value) {
         long digest;
         PostageThread muted = PostageThreads.mute();

@@ -4,7 +4,7 @@ import jdk.internal.vm.annotation.DontInline;
 
 /**
  * Takes the {@linkplain PostageMethodMeter meter} away from a test that has made very many calls, none of them into a
- * changed file. A meter makes small calls many times as slow, and only tells what the changed methods cost. The test's
+ * changed file. A meter makes small calls many times as slow, and only shows what the changed methods cost. The test's
  * totals stay exact, and still show which methods it ran, but they then include its scaffolding.
  *
  * <p>The meter's work is counted and not timed, so that a test loses it in every run or in none.
@@ -49,7 +49,10 @@ public final class PostageLongTests {
         return true;
     }
 
-    /** Requests and the slices of a suspend function keep their meters, as do set-up methods and other threads. */
+    /**
+     * Whether an execution is a plain test that owns this meter. Requests and the slices of a suspend function keep
+     * their meters, as do set-up methods and other threads.
+     */
     private static boolean isTestWith(PostageExecution running, PostageMethodMeter meter) {
         return running.test != null
                 && running.call == null
@@ -72,7 +75,10 @@ public final class PostageLongTests {
         return false;
     }
 
-    /** Missing another thread's update only costs time, because the counts show what the test ran. */
+    /**
+     * Whether a class is from a changed file. Missing another thread's update only costs time, because the counts show
+     * what the test ran.
+     */
     private static boolean isChanged(int classNumber) {
         boolean[] known = changed;
         return classNumber < known.length && known[classNumber];

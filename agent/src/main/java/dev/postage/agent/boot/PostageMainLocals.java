@@ -11,10 +11,10 @@ public final class PostageMainLocals {
     /** An {@code Object[]}, or null if nothing is to be kept. The declared type keeps its contents from counting as the agent's. */
     private static Object kept;
 
-    /** The same for the objects whose {@code inside} methods were called: the latest of each class. */
+    /** Like {@link #kept}, for the objects whose {@code inside} methods were called: the latest of each class. */
     private static Object receivers;
 
-    /** The same for the variables that are in scope at the head of the message loop. */
+    /** Like {@link #kept}, for the variables that are in scope at the head of the message loop. */
     private static Object ofLoop;
 
     private static int next;

@@ -20,7 +20,7 @@ public final class PostageMethodCosts {
     @Stable
     private static byte[][] columns;
 
-    /** Whether that table or a meter has run out of room, which makes all costs unreliable. */
+    /** Whether {@link #columns} or a meter has run out of room, which makes all costs unreliable. */
     public static boolean overflowed;
 
     /** A log line that runs more often than this in one outermost call of the main code is taken to be in a loop. */
@@ -29,7 +29,9 @@ public final class PostageMethodCosts {
     /** The instructions that formatting an ordinary log message takes at most. */
     private static final int MOST_FORMATTING = 20_000;
 
-    /** Those of a disabled logger, whose message production would format for nothing. */
+    /**
+     * The most instructions that a call of a disabled logger takes. Production would format its message for nothing.
+     */
     private static final int DISABLED_LOGGER = 150;
 
     private PostageMethodCosts() {}
@@ -94,7 +96,7 @@ public final class PostageMethodCosts {
         enter(classNumber, number, name, PostageMethodMeter.CALLS, null);
     }
 
-    /** The same in an anonymous class. The family is the method's name without the number of that class. */
+    /** A method of an anonymous class begins. The family is the method's name without the number of that class. */
     @DontInline
     public static void begins(int classNumber, int number, String name, String family) {
         enter(classNumber, number, name, PostageMethodMeter.CALLS, family);
@@ -214,7 +216,7 @@ public final class PostageMethodCosts {
         }
     }
 
-    /** It has formatted the string. */
+    /** The string has been formatted. */
     @DontInline
     public static void formatEnds() {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;

@@ -265,7 +265,10 @@ public final class PostageMethodMeter extends PostageMethodRows {
         starts[frame * TOTALS + 2] = arrayBytes;
     }
 
-    /** Charges the exclusive frame on top. Returns false if its work was a first use, and is therefore kept apart. */
+    /**
+     * Charges the exclusive frame on top. Returns false if its work was a first use, and is therefore counted
+     * separately.
+     */
     private boolean stopCharging() {
         if (oneTimeSteps >= ONE_TIME_STEPS_OF_FIRST_USE) {
             cells[(stack[top] >> FLAG_BITS) + COMPILING] = compilingBefore;

@@ -55,7 +55,7 @@ public abstract class PostageMethodRows {
     /** The instructions, objects and bytes of arrays that are left out. The rarer running totals begin here. */
     static final int LEFT_OUT = 26;
 
-    /** The instructions of single log lines, and of the method handles behind a record's methods. */
+    /** The instructions of single log lines, and of the method handles that implement a record's methods. */
     public static final int INCIDENTAL = 29;
 
     public static final int MOCK_CALLS = 30;
@@ -160,7 +160,10 @@ public abstract class PostageMethodRows {
         }
     }
 
-    /** Tallies only save time, so the program must not fail for them, or collect its garbage again and again. */
+    /**
+     * Enlarges the tallies, and returns false if the heap is full. Tallies only save time, so the program must not fail
+     * for them, or collect its garbage again and again.
+     */
     private boolean growTallies(int tally) {
         if (heapWasFull) {
             return false;

@@ -46,7 +46,7 @@ public final class PostageNatives {
         }
     }
 
-    /** The same in a JVM with buffers. */
+    /** Counts a call if the method with this key is native, in a JVM with buffers. */
     @DontInline
     public static void calling(long key, int classNumber, int slot) {
         if (isNative(key)) {
@@ -54,7 +54,10 @@ public final class PostageNatives {
         }
     }
 
-    /** The same for a slot whose calls all reach one method. If that is not native, the JIT compiler drops the check. */
+    /**
+     * Counts a native call in a slot whose calls all reach one method. If that method is not native, the JIT compiler
+     * drops the check.
+     */
     public static void callingResolved(long key, int classNumber, int slot) {
         int place = PostageHotSlots.place(classNumber, slot);
         if (place > 0) {
@@ -105,7 +108,7 @@ public final class PostageNatives {
         }
     }
 
-    /** The same in a JVM with buffers. */
+    /** Counts the call that {@link #dispatching} announced, in a JVM with buffers. */
     public static void dispatched(int classNumber, int slot) {
         PostageCounters.add(PostageThreads.known().reachedNativeMethod ? 1 : 0, classNumber, slot);
     }
@@ -124,7 +127,7 @@ public final class PostageNatives {
         }
     }
 
-    /** The same in a JVM with buffers. */
+    /** Counts a method handle's call of a native method, in a JVM with buffers. */
     public static void linking(Object member, int classNumber, int slot) {
         if (hasHandles && isNative(member)) {
             PostageCounters.add(1, classNumber, slot);

@@ -26,7 +26,7 @@ final class PostageOpenStatements {
 
     private static final int FIRST_SWEEP = 256;
 
-    /** Its {@code older} is the first entry. */
+    /** The list's sentinel, whose {@code older} is the first entry. */
     private static final PostageOpenStatement HEAD = new PostageOpenStatement(null, null);
 
     /** Saves searching a long list for an object that is not in it, such as a statement that is closed twice. */

@@ -13,7 +13,7 @@ final class PostageOrigin {
 
     private final PostageTreeNode path;
 
-    /** Null if the slice is no task, or if its origin has been forgotten. */
+    /** Null if the slice is not a task, or if its origin has been forgotten. */
     private final PostageOrigin earlier;
 
     private final int handovers;

@@ -78,7 +78,10 @@ public final class PostageOwners {
         }
     }
 
-    /** A quick check that needs no muting. The handover that brought the object to this thread has also published its entry. */
+    /**
+     * Whether an object may have an entry; a quick check that needs no muting. The handover that brought the object to
+     * this thread has also published its entry.
+     */
     boolean mayContain(Object object) {
         return head(System.identityHashCode(object)) != null;
     }

@@ -39,10 +39,10 @@ public final class PostagePaths {
     }
 
     /**
-     * Moves the current thread from one site of a method that is split by line to another. This also ends any callees that an
-     * exception has unwound.
+     * Moves the current thread from one site of a method that is split by line to another. This also ends any callees
+     * that an exception has unwound.
      *
-     * @param counts those of the site that is left
+     * @param counts the counters of the site that is left
      * @return the counters of the other site
      */
     @DontInline

@@ -27,7 +27,7 @@ public abstract class PostagePeak {
         unit = message;
     }
 
-    /** Forgets all earlier messages, of which there were so many. */
+    /** Forgets all earlier messages, given how many there were. */
     protected abstract void restart(long messages);
 
     /** A message begins on the current thread. */

@@ -47,7 +47,10 @@ public abstract class PostageRepeats {
         return state.repeats != null && state.repeats.active && isCounted(state) ? state.repeats : null;
     }
 
-    /** In a message that is not watched, only the calls of its outermost method matter. */
+    /**
+     * Whether a method's entry and exit need not be reported. In a message that is not watched, only the calls of its
+     * outermost method matter.
+     */
     private static boolean ignores(int classNumber, int number) {
         PostageRepeats watcher = PostageThreads.current().repeats;
         return watcher != null && !watcher.active && watcher.root != 0 && watcher.root != key(classNumber, number);
@@ -74,7 +77,7 @@ public abstract class PostageRepeats {
         return state.repeats.methodBegins(classNumber, number) ? state.repeats : null;
     }
 
-    /** It returns or throws. */
+    /** The method that {@link #enters} reported returns or throws. */
     public static void leaves(int classNumber, int number) {
         if (!ignores(classNumber, number)) {
             reportExit(classNumber, number);
@@ -138,7 +141,7 @@ public abstract class PostageRepeats {
         }
     }
 
-    /** The same for a primitive. */
+    /** The user's code has read this primitive value from a static field. */
     public static void readsStatic(long value) {
         PostageRepeats watcher = watching();
         if (watcher != null) {

@@ -3,7 +3,10 @@ package dev.postage.agent.boot;
 /** A request, message or job, which owns the work that any thread does for it. The rest of the agent adds up its cost. */
 public class PostageRequest {
 
-    /** Work that goes on for this long after the response is a background activity that the request merely happened to start. */
+    /**
+     * Work that continues for this long after the response is a background activity that the request merely happened to
+     * start.
+     */
     static final long LONGEST_AFTERMATH_NS = 60_000_000_000L;
 
     /** Whether it is a call of a {@linkplain PostageHandlers handler} that no framework has announced. It then hides no other request. */

@@ -170,7 +170,10 @@ public final class PostageRequests {
         return request == null && (forked || mayRunQueue(state, current)) ? testTasks.take(task, null) : request;
     }
 
-    /** A request that calls a shared {@code Runnable} itself must not be taken for the executor to which another has submitted it. */
+    /**
+     * Whether the thread may be running a task from an executor's queue. A request that calls a shared {@code Runnable}
+     * itself must not be taken for the executor to which another has submitted it.
+     */
     private static boolean mayRunQueue(PostageThread state, PostageRequest current) {
         return current == null
                 || current.guessed
@@ -273,7 +276,10 @@ public final class PostageRequests {
         return request == null ? PostageTest.of(state) : request;
     }
 
-    /** May be null: what a static initialiser starts is meant for everyone, and so is what goes on after a test. */
+    /**
+     * The request that owns work which a thread starts now. Null if there is none: work that a static initialiser
+     * starts is shared by everyone, and so is work that continues after a test.
+     */
     private static PostageRequest ownerOfNewWork(PostageThread state) {
         PostageRequest owner = owner(state);
         if (owner == null || state.currentInvocation.oneTimeDepth > 0 || owner.isExpired()) {

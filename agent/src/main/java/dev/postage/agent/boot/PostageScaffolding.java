@@ -3,7 +3,7 @@ package dev.postage.agent.boot;
 import jdk.internal.vm.annotation.DontInline;
 
 /**
- * Keeps apart the work that production never does: test code, mocks and the test runner. The innermost frame of the
+ * Separates the work that production never does: test code, mocks and the test runner. The innermost frame of the
  * thread's {@link PostageMethodMeter} says whose work it is, and the thread swaps its counters when that changes.
  * Methods are identified as in {@link PostageMethodCosts}, which also ends the frames of test code.
  *
@@ -45,7 +45,7 @@ public final class PostageScaffolding {
         }
     }
 
-    /** It ends. Class 0 is the JDK's, and so has no rows of its own. */
+    /** A reflective look-up of a method ends. Class 0 is the JDK's, and so has no rows of its own. */
     public static void lookUpEnds() {
         ends(0, 0, false);
     }
@@ -80,7 +80,7 @@ public final class PostageScaffolding {
         }
     }
 
-    /** Test code goes on with its own work. */
+    /** Called when test code resumes its own work. */
     @DontInline
     public static void resumes() {
         PostageThread state = PostageThreads.current();
@@ -110,7 +110,7 @@ public final class PostageScaffolding {
         }
     }
 
-    /** It ends. */
+    /** A library's method ends that counts even if scaffolding calls it. */
     @DontInline
     public static void productionEnds(int classNumber, int number, boolean thrown) {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
@@ -169,7 +169,7 @@ public final class PostageScaffolding {
         }
     }
 
-    /** It ends. A constructor may throw before it has reported its beginning. */
+    /** A set-up method ends. A constructor may throw before it has reported its beginning. */
     public static void setUpEnds(boolean thrown) {
         PostageThread state = PostageThreads.current();
         state = PostageThreads.recover(state, state.primary().setUp);

@@ -78,7 +78,7 @@ public final class PostageSharedLocks {
         }
     }
 
-    /** The same in a JVM with buffers. */
+    /** The thread is entering a monitor, in a JVM with buffers. */
     @DontInline
     public static void entersMonitor(Object monitor, int classNumber, int slot) {
         if (monitor != null) {
@@ -112,7 +112,7 @@ public final class PostageSharedLocks {
         }
     }
 
-    /** The same in a JVM with buffers. */
+    /** A call has returned that may have acquired a lock, in a JVM with buffers. */
     @DontInline
     public static void locked(int readSlot, Object lock, int classNumber, int slot) {
         try {

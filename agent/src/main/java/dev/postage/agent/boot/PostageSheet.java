@@ -15,10 +15,10 @@ public final class PostageSheet {
     /** The {@linkplain PostageBuffers buffer} that goes with the pages, or null. */
     public long[] buffer;
 
-    /** Where one-time work goes, such as loading a class; this sheet itself if that work is not kept apart. */
+    /** Where one-time work goes, such as loading a class; this sheet itself if that work is not counted separately. */
     public final PostageSheet oneTime;
 
-    /** The same for {@linkplain PostageScaffolding scaffolding}. */
+    /** Like {@link #oneTime}, for {@linkplain PostageScaffolding scaffolding}. */
     public final PostageSheet scaffolding;
 
     /** The sheet whose scaffolding this is, or else this sheet itself. */

@@ -22,7 +22,7 @@ final class PostageSqlCalls {
     /** The innermost statement that is being created, or null. */
     private PostageStatement creating;
 
-    /** The item of the call that was counted last; negative if that was no statement. */
+    /** The item of the call that was counted last; negative if that was not a statement. */
     private int countedItem = -1;
 
     /** The depth of the outermost {@code ResultSet.next}; 0 if there is none. */

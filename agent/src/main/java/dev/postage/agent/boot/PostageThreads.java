@@ -146,7 +146,10 @@ public final class PostageThreads {
         install(state);
     }
 
-    /** Asking the JVM is a native call, and pointless once its figure can no longer be compared with the counters. */
+    /**
+     * Whether the agent's own allocations are measured on a thread. Asking the JVM is a native call, and pointless once
+     * its figure can no longer be compared with the counters.
+     */
     private static boolean measuresOwnBytes(PostageThread state) {
         return hooks != null && state.scratchCounters != state && !state.allocatedBytesUnknown;
     }

@@ -23,7 +23,7 @@ public final class PostageTimeouts {
     /** The timer that Netty's epoll transport has set, which may outlast several calls. */
     final PostageTimeout epollTimer = new PostageTimeout(null);
 
-    /** Whether that transport's last wait was counted although a fraction of a millisecond remained. */
+    /** Whether the epoll transport's last wait was counted although a fraction of a millisecond remained. */
     boolean epollRoundedDown;
 
     /** Whether the thread only times the waits of virtual threads, which count those themselves. */

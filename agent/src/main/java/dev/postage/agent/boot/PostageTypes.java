@@ -58,7 +58,10 @@ public final class PostageTypes {
         return null;
     }
 
-    /** In some updates of the JDK the method that reads a reference is counted like any other. */
+    /**
+     * Whether an entry is for this class. In some updates of the JDK the method that reads a reference is counted like
+     * any other.
+     */
     private static boolean is(PostageType known, Class<?> type) {
         if (!PostageTypes.referenceGetIsCounted) {
             return known.type.get() == type;

@@ -2,7 +2,7 @@ package dev.postage.agent.boot;
 
 /**
  * Records when a class or method that could not be instrumented runs. A <i>pass</i> is a call or one iteration of a
- * loop. Threads may lose each other's updates, since it only matters whether the passes go on.
+ * loop. Threads may lose each other's updates, since it only matters whether the passes continue.
  */
 public final class PostageUncounted {
     /** Whether such code is watched; to be set before anything is instrumented. */

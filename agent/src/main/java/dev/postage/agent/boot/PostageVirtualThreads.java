@@ -10,7 +10,7 @@ public final class PostageVirtualThreads {
     private static final String CARRIER = "jdk.internal.misc.CarrierThread";
     private static final String TIMER_NAME = "VirtualThread-unparker";
 
-    /** Both are null until the first virtual thread starts. */
+    /** The scheduler and the class of its threads. Both are null until the first virtual thread starts. */
     private static volatile Object scheduler;
 
     private static volatile Class<?> carrierClass;
@@ -47,7 +47,7 @@ public final class PostageVirtualThreads {
         return executor == scheduler;
     }
 
-    /** Whether the thread is one of that executor's. */
+    /** Whether the thread is a carrier thread of the scheduler. */
     static boolean isCarrier(Thread thread) {
         return thread.getClass() == carrierClass;
     }

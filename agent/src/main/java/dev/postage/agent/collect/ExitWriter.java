@@ -96,7 +96,7 @@ public final class ExitWriter implements Runnable {
         exited = true;
         try {
             write();
-            // where it stays, a reader knows that the counts of this JVM are missing
+            // if the lock file stays, a reader knows that the counts of this JVM are missing
             CountsFileLock.release(out);
         } catch (IOException e) {
             report(e.getMessage());

@@ -196,7 +196,10 @@ public final class HookRunner extends PostageRequestHooks {
         }
     }
 
-    /** Only the agent's own messages are quoted: those of a framework may hold a client's data, and differ with each request. */
+    /**
+     * Warns of an unsupported version of a framework. Only the agent's own messages are quoted: those of a framework
+     * may hold a client's data, and differ with each request.
+     */
     private void unsupported(HookedCall call, Throwable cause) {
         String reason = cause.getClass() == IllegalStateException.class
                 ? cause.getMessage()

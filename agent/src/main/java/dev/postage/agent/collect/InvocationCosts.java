@@ -321,7 +321,7 @@ public final class InvocationCosts {
      */
     record Result(List<PointCounts> counts, Optional<CodeCounts> code, Optional<ServiceCounts> service) {}
 
-    /** @param running whether the JVM goes on */
+    /** @param running whether the JVM keeps running */
     Result result(boolean running) {
         if (!running) {
             reportFinishing();

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * sampled: reads that look the same on the meter can only differ in their lines. Thread-safe.
  */
 public final class ReadPaths extends PostageReads {
-    /** Of the reads that look the same, the stack is read for so many, and then at each power of two. */
+    /** Among reads that look the same, the stack is sampled for this many, and then at each power of two. */
     private static final int FIRST_SAMPLES = 16;
 
     private static final int MOST_CHARACTERS = 16_000_000;

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Measures the slices of requests. A slice that interrupts another is no part of it, so requests never mix. But a test still pays for
- * everything that runs on its thread. Thread-safe; callers must be muted.
+ * Measures the slices of requests. A slice that interrupts another is not part of it, so requests never mix. But a test
+ * still pays for everything that runs on its thread. Thread-safe; callers must be muted.
  */
 public final class RequestCosts {
 
@@ -114,7 +114,7 @@ public final class RequestCosts {
         }
     }
 
-    /** The current thread goes on with a request or test. */
+    /** Resumes a request or test on the current thread. */
     PostageSlice resume(PostageThread state, PostageRequest request) {
         PostageSlice slice = new PostageSlice(state, request, null);
         enter(state, slice);
@@ -192,7 +192,7 @@ public final class RequestCosts {
 
     private void charge(PostageThread state, PostageSlice slice, TrackedRequest request, boolean thrown) {
         boolean inTest = outermost(slice).around != null;
-        // the marks of deliveries compare real threads, and a program with a guessed handler may be no service at
+        // the marks of deliveries compare real threads, and a program with a guessed handler may not be a service at
         // all
         boolean staysOnThread = inTest
                 || (!rowsAsThreads

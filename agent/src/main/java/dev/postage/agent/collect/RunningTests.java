@@ -34,7 +34,7 @@ public final class RunningTests {
         }
     }
 
-    /** Does nothing for an invocation that is no test. */
+    /** Does nothing for an invocation that is not a test. */
     synchronized void ends(PostageExecution invocation) {
         int position = running.indexOf(invocation);
         if (position >= 0) {

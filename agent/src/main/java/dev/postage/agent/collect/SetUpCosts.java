@@ -12,7 +12,7 @@ import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.collect.totals.SheetPool;
 
 /**
- * Measures the methods that run before or after tests, and the containers that are no coroutines. Their counts then
+ * Measures the methods that run before or after tests, and the containers that are not coroutines. Their counts then
  * return to the thread, so that all other totals of a counts file still include them. Thread-safe; callers must be
  * muted.
  */
@@ -39,7 +39,7 @@ public final class SetUpCosts {
         state.setUp = execution;
     }
 
-    /** It leaves that method. A run is left out if it throws, or does one-time work. */
+    /** A thread leaves a set-up method. A run is left out if it throws, or does one-time work. */
     public synchronized void leaves(PostageThread state, boolean thrown) {
         PostageExecution execution = state.setUp;
         state.setUp = null;

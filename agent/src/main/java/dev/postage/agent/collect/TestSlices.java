@@ -149,7 +149,7 @@ final class TestSlices {
                         .minus((InvocationCost) execution.counted);
     }
 
-    /** A test or listener has ended. If it ran in a test's slice, it is no part of that. */
+    /** A test or listener has ended. If it ran in a test's slice, it is not part of that. */
     static void leaveOut(PostageExecution ended, InvocationCost cost) {
         if (!ended.separate && ended.around instanceof PostageSlice slice && slice.test != null) {
             slice.inOtherRows = slice.inOtherRows instanceof InvocationCost earlier ? earlier.plus(cost) : cost;

@@ -58,7 +58,7 @@ final class TrackedRequest extends PostageRequest implements Request {
     /** The method of the last handler that it has entered; empty before the first. */
     volatile String handlerMethod = "";
 
-    /** @param row that of a delivery point; null if a framework will name it */
+    /** @param row the row of a delivery point; null if a framework will name it */
     TrackedRequest(RequestCosts costs, ServiceCounts.Kind kind, InvocationStatistics row) {
         this.costs = costs;
         this.kind = kind;

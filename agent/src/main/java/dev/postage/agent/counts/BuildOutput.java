@@ -1,8 +1,8 @@
 package dev.postage.agent.counts;
 
 /**
- * Tells the jars that a project built from those that it downloaded, by the folder that they are in. The agent and the
- * report must agree on this, so it uses nothing but {@code String} and is safe to call in a measured JVM.
+ * Distinguishes the jars that a project built from those that it downloaded, by the folder that they are in. The agent
+ * and the report must agree on this, so it uses nothing but {@code String} and is safe to call in a measured JVM.
  */
 public final class BuildOutput {
     /** The prefix of sbt's output folders in {@code target}, which end with the Scala version. */

@@ -6,14 +6,14 @@ import java.util.Optional;
 /**
  * The code that the tests and listeners of one JVM ran, and which part of their cost was one-time work.
  *
- * <p>The class files are the project's originals, so that the reporting JVM can compute digests without another
- * agent's probes.
+ * <p>The class files are the project's originals, so that the reporting JVM can compute digests without another agent's
+ * probes.
  *
  * @param classFiles the project's classes that were loaded, each with all classes nested in its top-level class
  * @param units the project's methods and the libraries that a test or listener ran
  * @param points one element for each of {@link RawCounts#points()}, in the same order
  * @param resources the project's main resources; empty if they were not recorded
- * @param production empty unless the agent has kept scaffolding apart
+ * @param production empty unless the agent counted the scaffolding separately
  */
 public record CodeCounts(
         List<ClassFile> classFiles,
@@ -118,10 +118,10 @@ public record CodeCounts(
     /**
      * The work that a test has handed to other threads, which its {@link PointCounts} and its other details leave out.
      *
-     * @param first that of its first run, with one-time work
-     * @param later the same for all later runs together
+     * @param first the cost in the test's first run, with one-time work
+     * @param later the cost in all later runs together
      * @param lowest the minimum of each metric in a later run, on all threads including its own
-     * @param highest the maximum in the same way
+     * @param highest the maximum of each metric, likewise
      * @param details the one-time work and the code of the other threads
      * @param unfinished whether a failed run was still at work when the JVM exited, which makes the costs lower bounds
      */

@@ -67,7 +67,10 @@ public final class HarmlessValues {
         return count > 0 && (unit.isEmpty() || isOneOf(UNITS, unit)) ? value : -1;
     }
 
-    /** Sizes and timeouts are powers of two or have few significant digits, unlike PINs and account numbers. */
+    /**
+     * Whether a number is round. Sizes and timeouts are powers of two or have few significant digits, unlike PINs and
+     * account numbers.
+     */
     private static boolean isRound(long number) {
         long significant = number;
         while (significant > 0 && significant % 10 == 0) {

@@ -19,10 +19,10 @@ public record InclusiveCost(MethodName method, long entries, long instructions, 
     /** A lambda ran after its method had returned, or on another thread. */
     public static final String DEFERRED = "deferred";
 
-    /** It ended with an exception. */
+    /** A call ended with an exception. */
     public static final String THROWN = "thrown";
 
-    /** It compiled a regular expression. */
+    /** A call compiled a regular expression. */
     public static final String PATTERNS = "patterns";
 
     /** Most of the instructions that went into compiling those; only with the agent option {@code methods=lines}. */
@@ -31,7 +31,7 @@ public record InclusiveCost(MethodName method, long entries, long instructions, 
     /** A call set up a library, and its instructions and objects are left out; only with {@code methods=lines}. */
     public static final String FIRST_USES = "first.uses";
 
-    /** Those instructions, without class loading and static initialisers. */
+    /** The instructions of the {@link #FIRST_USES}, without class loading and static initialisers. */
     public static final String IN_FIRST_USES = "first.uses.instructions";
 
     /**
@@ -39,7 +39,7 @@ public record InclusiveCost(MethodName method, long entries, long instructions, 
      */
     public static final String ARRAY_BYTES = "arrays";
 
-    /** Its instructions without its callees; only with {@code methods=lines}, and not on a test's own thread. */
+    /** A method's instructions without its callees; only with {@code methods=lines}, and not on a test's own thread. */
     public static final String OWN = "own.instructions";
 
     /** The instructions of the mocks and test code that it called, which its cost leaves out. */
@@ -48,7 +48,10 @@ public record InclusiveCost(MethodName method, long entries, long instructions, 
     public static final String SCAFFOLDING_OBJECTS = "scaffolding.objects";
     public static final String SCAFFOLDING_ARRAYS = "scaffolding.arrays";
 
-    /** Its instructions in log lines outside loops, and in the method handles behind the methods of records. */
+    /**
+     * A method's instructions in log lines outside loops, and in the method handles that implement the methods of
+     * records.
+     */
     public static final String INCIDENTAL = "incidental";
 
     /** How many calls mocks have answered for it. */

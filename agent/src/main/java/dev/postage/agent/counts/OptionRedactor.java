@@ -77,7 +77,10 @@ public final class OptionRedactor {
                 || HarmlessValues.isHarmless(name, value);
     }
 
-    /** An agent's options are kept or hidden together, because a secret may contain commas and equals signs. */
+    /**
+     * Whether all of an agent's options are harmless. They are kept or hidden together, because a secret may contain
+     * commas and equals signs.
+     */
     private static boolean areHarmless(String settings) {
         boolean harmless = true;
         for (String setting : settings.split(",", -1)) {

@@ -17,10 +17,11 @@ import java.util.TreeMap;
  * @param paths the same counts by call path, for each name of a thread; empty unless call paths were recorded
  * @param deliverers names of the threads that entered the delivery point; empty in files of older agents
  * @param points the cost of each test and delivery point; empty with {@code apart=off} and in files of older agents
- * @param metrics the extra metrics that were requested, in that order; {@link MetricCount#metric()} is an index into this list
+ * @param metrics the extra metrics that were requested, in that order; {@link MetricCount#metric()} is an index into
+ *     this list
  * @param live what the program kept alive; empty unless the agent measured it ({@code retained=on})
  * @param mixes the instruction mix of each of the {@code methods}; empty in files of older agents
- * @param code the code that the {@code points} ran; empty if there is no point, and in files of older agents
+ * @param code the code that the {@code points} ran; empty if there are none, and in files of older agents
  * @param service empty unless the JVM has handled a request, a message or a scheduled job
  */
 public record RawCounts(

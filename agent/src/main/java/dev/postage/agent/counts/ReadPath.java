@@ -35,7 +35,7 @@ public record ReadPath(Kind kind, String statement, List<Step> steps) {
      *
      * @param line as the class file numbers it; 0 if other code has run a stream that this method's class has built
      * @param callee the method of the next frame; empty if the call was counted before it began
-     * @param looped the function that the callee runs for each element; empty if it is no loop
+     * @param looped the function that the callee runs for each element; empty if it is not a loop
      */
     public record Step(String className, String method, int line, String callee, String looped) {}
 

@@ -28,13 +28,13 @@ public record RepeatedCall(
     public static final int VOID = 4;
     public static final int RECEIVER = 8;
 
-    /** It opens a file or a resource. */
+    /** The call opens a file or a resource. */
     public static final int OPENS = 16;
 
-    /** It calls a logger. */
+    /** The call goes to a logger. */
     public static final int LOGS = 32;
 
-    /** It is static, and may use the static state of a library. */
+    /** The call is static, and may use the static state of a library. */
     public static final int GLOBAL = 64;
 
     private static final String SEPARATOR = "\u0002";

@@ -77,7 +77,8 @@ public record ServiceCounts(
     /**
      * What a group of threads has done outside tests and requests, since the first request began.
      *
-     * @param name that of the threads, with {@code *} in place of numbers; or {@link #STARTUP} or {@link #INCOMPLETE}
+     * @param name the name of the threads, with {@code *} in place of numbers; or {@link #STARTUP} or
+     *     {@link #INCOMPLETE}
      */
     public record Background(String name, PointCounts.Cost cost) {}
 }

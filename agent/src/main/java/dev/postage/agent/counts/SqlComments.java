@@ -56,7 +56,10 @@ public final class SqlComments {
         return comment ? find('\n', index) : index;
     }
 
-    /** PostgreSQL's {@code <#>}, and its {@code #>}, {@code #>>} and {@code #-} before a path. */
+    /**
+     * Whether a {@code #} is part of a PostgreSQL operator: {@code <#>}, or {@code #>}, {@code #>>} or {@code #-}
+     * before a path.
+     */
     private boolean isOperator(int index) {
         char second = at(index + 1);
         int operand = skipSpace(index + (at(index + 2) == '>' ? 3 : 2));
@@ -64,7 +67,7 @@ public final class SqlComments {
                 && (at(index - 1) == '<' || isOneOf("'?$", at(operand)) || isWord(ARRAY, operand));
     }
 
-    /** As in Oracle's {@code serial#, sid} or T-SQL's {@code [Order #]}. */
+    /** Whether a {@code #} ends a name, as in Oracle's {@code serial#, sid} or T-SQL's {@code [Order #]}. */
     private boolean endsName(int index) {
         return at(index + 1) == ']' || (isNamePart(at(index - 1)) && isOneOf(",)=.", at(index + 1)));
     }
@@ -124,7 +127,10 @@ public final class SqlComments {
         return false;
     }
 
-    /** The last character before an index that is no space or tab. An earlier line may end in a comment, so it proves nothing. */
+    /**
+     * The last character before an index that is not a space or tab. An earlier line may end in a comment, so it proves
+     * nothing.
+     */
     private int lastBefore(int index) {
         int last = index - 1;
         while (at(last) == ' ' || at(last) == '\t') {

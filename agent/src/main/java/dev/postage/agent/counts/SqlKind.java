@@ -5,9 +5,9 @@ import java.util.Locale;
 /** What the text of a statement says that it does. This is Postage's only definition of a query. */
 public enum SqlKind {
     QUERY,
-    /** It changes rows or the schema, even if it returns rows too, or it takes a new key for an insert. */
+    /** The statement changes rows or the schema, even if it returns rows too, or it takes a new key for an insert. */
     WRITE,
-    /** It calls a procedure or function, or its text is unknown. */
+    /** The statement calls a procedure or function, or its text is unknown. */
     UNKNOWN;
 
     /** Stands for the queries beyond a JVM's limit on texts, as {@link #OTHER_WRITES} does for the writes. */

@@ -5,7 +5,9 @@ public final class UncountedCode {
     /** Ends a {@link Coverage.Uncounted#reason} if every test that ran the code, other than as one-time work, has a problem. */
     public static final String TRACED = " (only its callers are affected)";
 
-    /** Begins the {@link CodeCounts.Point#problem} of such a test. The name of the code follows. */
+    /**
+     * The prefix of the {@link CodeCounts.Point#problem} of a test that ran such code. The name of the code follows.
+     */
     public static final String PROBLEM = "it ran code that could not be counted, in ";
 
     /** The fingerprint's entry for how often such code has run in the background of a service, and after a space, the last name. */

@@ -26,7 +26,7 @@ final class BaselineReader {
     private final Line last;
     private EntrySection current = shared;
 
-    /** @param readElsewhere is shown each line after the header, and says whether it has read it */
+    /** @param readElsewhere receives each line after the header, and returns whether it has consumed it */
     private BaselineReader(List<Line> file, Predicate<Line> readElsewhere) {
         List<Line> lines = LegacyBaselines.upgrade(file);
         columns = Header.read(lines, BaselineWriter.VERSION);
@@ -109,7 +109,10 @@ final class BaselineReader {
         }
     }
 
-    /** Some editors drop the final line feed, so its absence only suggests a cut if the last line has a problem too. */
+    /**
+     * Parses the lines, and reports a truncated file. Some editors drop the final line feed, so its absence only
+     * suggests truncation if the last line has a problem too.
+     */
     private static <T> T withUnfinishedLine(List<Line> lines, Function<List<Line>, T> reader) {
         Line last = lines.getLast();
         T result;

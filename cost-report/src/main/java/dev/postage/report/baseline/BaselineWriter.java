@@ -213,7 +213,7 @@ final class BaselineWriter {
                 .toList();
     }
 
-    /** The list of libraries is too long to repeat. */
+    /** Whether a condition may be shared by all scenarios. The list of libraries is too long to repeat. */
     private static boolean isShareable(String condition) {
         return !Fingerprint.isIncidental(condition) || condition.equals(Libraries.VERSIONS);
     }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * change nothing.
  */
 final class EntryMigration {
-    /** Those without a revision, and those before the third. */
+    /** Matches the agent versions that have no revision, or one before the third. */
     private static final Pattern EARLIER_AGENT = Pattern.compile("unpackaged|0\\.1\\.0-SNAPSHOT|.*\\+[12]");
 
     /** Ends the names of the counted methods if the agent was asked to follow their tasks. */

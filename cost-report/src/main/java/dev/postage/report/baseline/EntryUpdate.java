@@ -86,7 +86,10 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 sameLines() ? earlier.breakdown().lines() : now.breakdown().lines());
     }
 
-    /** An edit that costs nothing still changes the lines, or a later failure would be blamed on it. */
+    /**
+     * Whether the saved source lines are still current. An edit that costs nothing still changes the lines, or a later
+     * failure would be blamed on it.
+     */
     private boolean sameLines() {
         return now.breakdown().lines().isEmpty() || code(earlier).equals(code(now));
     }
@@ -155,7 +158,10 @@ record EntryUpdate(Recorded earlier, Recorded now) {
         return keepsMainItems(before, after, metric) && keepsMainItems(after, before, metric);
     }
 
-    /** Exact quantities are saved however little they moved, because the user's own limit on time may be that tight. */
+    /**
+     * Whether the saved time estimate is still current. Exact quantities are saved however little they moved, because
+     * the user's own limit on time may be that tight.
+     */
     private boolean sameTime() {
         MetricId time = MetricId.time();
         boolean exact = Noise.isExact(earlier, time) && Noise.isExact(now, time);
@@ -165,7 +171,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 : earlier.movedTo(now, Measure.steady(time)) == 0;
     }
 
-    /** Rare items may come and go. */
+    /** Whether the others have all the frequent items. Rare items may come and go. */
     private boolean keepsMainItems(Map<String, Long> items, Map<String, Long> others, MetricId metric) {
         long rare = RARE_ITEM_FACTOR * Noise.over(now.figures().messages(), metric);
         return items.entrySet().stream().allMatch(item -> item.getValue() <= rare || others.containsKey(item.getKey()));

@@ -33,7 +33,7 @@ final class PackageSummary {
     /** With more sums than this, as in a service with several frameworks, they are made one level higher. */
     private static final int MAX_SUMS = 60;
 
-    /** In such a service, a cost below one part in this many of the whole is minor. */
+    /** In such a service, a cost below the total divided by this is minor. */
     private static final long MINOR_DIVISOR = 1_000;
 
     private static final Owners STANDARD_OWNERS = Owners.standard();
@@ -41,7 +41,7 @@ final class PackageSummary {
     private final Recorded entry;
     private final OwnCode own;
 
-    /** @param entry tells which code is the program's own, and which sums there are */
+    /** @param entry defines the program's own code, and which sums exist */
     PackageSummary(Recorded entry) {
         this.entry = entry;
         this.own = OwnCode.of(entry.fingerprint());
@@ -121,7 +121,10 @@ final class PackageSummary {
         return type.startsWith(JAVA_LANG) && type.indexOf('.', JAVA_LANG.length()) < 0 && !isPackage(type);
     }
 
-    /** If an entry does not say which code is its own, only that of well-known libraries and the JDK is added up. */
+    /**
+     * Whether a class is listed by name rather than in a sum. If an entry does not say which code is its own, only that
+     * of well-known libraries and the JDK is added up.
+     */
     private boolean keepsName(String className) {
         return entry.fingerprint().entries().containsKey(Fingerprint.PACKAGES)
                 ? own.contains(className)
@@ -132,7 +135,10 @@ final class PackageSummary {
         return leadingNames(className, DEPTH);
     }
 
-    /** Such as {@code org.hibernate.*}. The star distinguishes it from the sum of {@code org.hibernate} itself. */
+    /**
+     * The name of the sum of a class's package family, such as {@code org.hibernate.*}. The star distinguishes it from
+     * the sum of {@code org.hibernate} itself.
+     */
     private static String familyOf(String className) {
         return leadingNames(className, DEPTH - 1) + ".*";
     }
@@ -207,7 +213,7 @@ final class PackageSummary {
                 : keyIn(entry.methods(), method, method.className(), PackageSummary::ofPackage);
     }
 
-    /** The same for a type. */
+    /** The key under which the entry has a type, or would have it. */
     private String keyOf(String type) {
         if (own.contains(type)) {
             return SourceNames.stable(type);
@@ -230,7 +236,7 @@ final class PackageSummary {
         return sums(methods, method -> own.declares(method) ? SourceNames.stable(method) : method, Counts::plus);
     }
 
-    /** The same for types. */
+    /** Adds up the own types that have the same stable name. */
     static <V> SortedMap<String, V> stableTypes(Map<String, V> types, OwnCode own, BinaryOperator<V> plus) {
         return sums(types, type -> own.contains(type) ? SourceNames.stable(type) : type, plus);
     }

@@ -238,7 +238,7 @@ public record Recorded(
         return new Recorded(figures, spread, scaling, breakdown, scope.with(other), defaultLimits);
     }
 
-    /** How much of a kind of work is behind its estimate of time, over all messages. */
+    /** The quantity of one kind of work in this entry's time estimate, over all messages. */
     long quantity(Work work) {
         return TimeEstimate.quantities(figures.steady()).getOrDefault(work, 0L);
     }

@@ -195,13 +195,13 @@ public record SavedSuite(SavedRows rows, SavedCode code, boolean strict, Optiona
     public Optional<Entry> find(TestCost test, Phase phase) {
         return findAsWritten(test, phase)
                 .map(entry -> entry.moved(rows.drift().of(entry.name(), entry.costs()), strict))
-                // with call paths, for example, the agent cannot keep the scaffolding apart
+                // with call paths, for example, the agent cannot count the scaffolding separately
                 .map(entry -> test.whole().isEmpty() && entry.scaffolding().isPresent()
                         ? entry.adjusted(entry.scaffolding().get(), Counts.ZERO)
                         : entry);
     }
 
-    /** The same without its drift. */
+    /** Like {@link #find}, but without the entry's drift. */
     public Optional<Entry> findAsWritten(TestCost test, Phase phase) {
         // every rule asks this for every test, so it avoids streams
         for (String name : test.names()) {
@@ -237,7 +237,7 @@ public record SavedSuite(SavedRows rows, SavedCode code, boolean strict, Optiona
                 .isPresent();
     }
 
-    /** Whether it has only the own costs of methods, for which a suite also has the costs with their callees. */
+    /** Whether this baseline has only the own costs of methods, while the suite also has their costs with callees. */
     public boolean lacksMethodCosts(SuiteCost suite) {
         if (code.hasTotals()) {
             return false;

@@ -16,9 +16,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What an entry of a baseline inherits from the section {@code all scenarios}, together with its own lines of those kinds.
+ * What an entry of a baseline inherits from the section {@code all scenarios}, together with its own lines of those
+ * kinds.
  *
- * @param metrics those that were measured, the standard ones first
+ * @param metrics the metrics that were measured, the standard ones first
  */
 record Settings(Columns columns, List<MetricId> metrics, List<DefaultLimit> limits, RunMetadata metadata) {
     /** The kinds of lines that an entry can inherit. */

@@ -21,7 +21,7 @@ import java.util.Set;
  */
 public final class SuiteBaseline {
 
-    /** Where two branches add lines at the same place, Git is to keep both. */
+    /** Makes Git keep both sides if two branches add lines at the same place. */
     private static final String GIT_ATTRIBUTES = LeadingComments.GENERATED_FILE + "\n*.tests merge=union\n";
 
     private static final String UNNAMED = "base";
@@ -59,7 +59,7 @@ public final class SuiteBaseline {
         return BaselineReader.readSuite(UNNAMED, UNNAMED, text);
     }
 
-    /** Where it is stored. */
+    /** The baseline's file. */
     public Path file() {
         return file;
     }

@@ -124,14 +124,17 @@ final class SuiteUpdate {
                 allRan || earlier.isMostlyIn(suite) ? Optional.of(methodCosts) : Optional.empty();
         SavedCode updated = earlier.code().updatedBy(suite.code(), costs);
         if (!changed) {
-            // which classes a run loads also depends on chance
+            // which classes a run loads is also nondeterministic
             Set<String> known = earlier.code().topLevelClasses();
             return updated.retaining(known::contains);
         }
         return allRan ? updated.retaining(loaded.topLevelClasses()::contains) : updated;
     }
 
-    /** Such as a component that a framework has discovered, and that no changed method leads to. */
+    /**
+     * Whether the tests used a class that the baseline lacks, such as a component that a framework has discovered, and
+     * that no changed method leads to.
+     */
     private boolean hasNewClasses(SavedCode loaded) {
         Stream<String> used = methodCosts.keySet().stream()
                 .filter(code -> !code.name().equals(MethodCode.LIBRARY))

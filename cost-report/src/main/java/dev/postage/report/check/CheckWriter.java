@@ -65,7 +65,7 @@ public record CheckWriter(
     }
 
     /**
-     * The same with timings, which the baseline does not get.
+     * Writes a report with timings, which are not saved in the baseline.
      *
      * @param benchmarks the scenarios that the baseline can do without if they cannot be counted
      * @throws IOException if a file cannot be written; its old content is then unchanged

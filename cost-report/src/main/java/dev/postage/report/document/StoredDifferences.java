@@ -18,7 +18,7 @@ import java.util.Optional;
  * finding has one.
  *
  * @param noteTopics the topic of each note, in the same order; empty in the JSON of earlier releases
- * @param background those of the notes that ask nothing of the reader
+ * @param background the notes that ask nothing of the reader
  */
 public record StoredDifferences(
         List<JarChange> jars,

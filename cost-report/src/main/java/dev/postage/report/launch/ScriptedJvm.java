@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param script as the user wrote it
  * @param words everything after {@code java}
- * @param files those that the words and variables named while the JVM ran
+ * @param files the files that the words and variables named while the JVM ran
  */
 record ScriptedJvm(
         String script, List<String> words, Map<String, String> environment, Path directory, List<File> files) {

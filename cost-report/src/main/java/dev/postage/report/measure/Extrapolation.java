@@ -41,7 +41,10 @@ record Extrapolation(Counts steady, long deliveries) {
         return lengths;
     }
 
-    /** The same for heap dumps. Their runs are as quick as those that count, and a few messages don't show what multiplies. */
+    /**
+     * The values of N to try first for heap dumps. Their runs are as quick as counting runs, and a few messages are not
+     * enough to show which objects accumulate.
+     */
     List<Long> shorterLengthsForLeaks() {
         return shorterLengths().stream()
                 .filter(length -> length >= RunBudget.FEW && isFarOver())
@@ -60,7 +63,10 @@ record Extrapolation(Counts steady, long deliveries) {
                 .allMatch(metric -> Math.abs(metric.of(scaled) - metric.of(steady)) <= tolerance(metric));
     }
 
-    /** Whether they match in what makes the messages expensive. A cheap metric may still differ, as it does when a list grows in steps. */
+    /**
+     * Whether scaled counts match the steady cost in what makes the messages expensive. A cheap metric may still
+     * differ, as it does when a list grows in steps.
+     */
     boolean isMatchedInEffortBy(Counts scaled) {
         long allowed = RunBudget.effort(steady) / ROUGH_DIVISOR;
         return isMatchedBy(scaled, List.of(Metric.INSTRUCTIONS))

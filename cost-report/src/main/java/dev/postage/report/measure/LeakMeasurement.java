@@ -138,7 +138,10 @@ record LeakMeasurement(RunnerFactory runners, ScenarioPlan plan, Judged judged) 
                 .toList();
     }
 
-    /** If a class was measured by line, the branches that messages never take are known. */
+    /**
+     * Whether messages may run a line. If a class was measured by line, the branches that messages never take are
+     * known.
+     */
     private static boolean mayRun(Leaks.Line line, Cost cost) {
         List<Integer> executed = cost.lines().lines().stream()
                 .map(MeasuredLine::place)

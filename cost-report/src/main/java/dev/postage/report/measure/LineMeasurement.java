@@ -56,7 +56,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
     }
 
     /**
-     * A run that fails is a result, because the verdict stands without the lines.
+     * Measures the cost by line. A failed run is returned as a result, because the verdict is valid without the lines.
      *
      * @param classes the packages and classes whose lines are charged
      */
@@ -155,7 +155,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
     }
 
     /**
-     * @param messages those of the cost, or those of a size that needed only a short run
+     * @param messages the number of messages of the cost, or of a size that needed only a short run
      * @param steady what they cost
      */
     private CallTree tree(Cost cost, long messages, Counts steady, List<String> classes)

@@ -33,7 +33,7 @@ record PeakMeasurement(NotifyingRunner runs, RunSet counted) {
 
     private static final int MAX_LINES = 5;
 
-    /** A line is left out if it has less than one part in this many. */
+    /** A line is left out if it has less than 2 %. */
     private static final int MINOR_DIVISOR = 50;
 
     static boolean isAskedFor(ScenarioPlan plan) {

@@ -83,12 +83,18 @@ record RetryUntilDecided(
                 && judge.apply(all).cost().scenario().expectation() != Expectation.VARIES;
     }
 
-    /** The JVMs that recorded the baseline take the place of a second one. */
+    /**
+     * Whether a single JVM has repeated the baseline. The JVMs that recorded the baseline take the place of a second
+     * one.
+     */
     private boolean isConfirmedByBaseline(RunSet all) {
         return all.oneJvm() && all.controls().isEmpty() && judge.apply(all).repeatsBaseline();
     }
 
-    /** A server is slow to start and hardly ever exact, so its test gets more JVMs only if noise could change the verdict. */
+    /**
+     * Whether the verdict on a server's test is clear without further JVMs. A server is slow to start and hardly ever
+     * exact, so its test gets more JVMs only if noise could change the verdict.
+     */
     private boolean isClearForServer(RunSet all) {
         if (!all.oneJvm() || !all.fingerprint().countsRequests()) {
             return false;
@@ -119,8 +125,9 @@ record RetryUntilDecided(
     }
 
     /**
-     * A limit that seems to be broken deserves another look, since one more low number may show that it holds. There is no such
-     * number if the JVMs differ only outside the messages that are measured.
+     * Whether further runs are unnecessary. A limit that seems to be broken deserves another look, since one more low
+     * number may show that it holds. There is no such number if the JVMs differ only outside the messages that are
+     * measured.
      */
     private static boolean isDecided(Judged judged) {
         Cost cost = judged.cost();
@@ -136,7 +143,10 @@ record RetryUntilDecided(
         };
     }
 
-    /** Without a delivery point only the difference of two runs means anything, so both are repeated. */
+    /**
+     * Whether runs are repeated in pairs. Without a delivery point only the difference of two runs means anything, so
+     * both are repeated.
+     */
     private static boolean retriesInPairs(RunSet all) {
         return all.upper().window().isEmpty();
     }

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 record ServiceMeasurement(
         ServiceRounds service, Request request, PlannedScenario planned, BiFunction<Cost, List<Limit>, Judged> judge) {
 
-    /** A second round shows how much the counts vary, and tells a leak from a buffer that grows once. */
+    /** A second round shows how much the counts vary, and distinguishes a leak from a buffer that grows once. */
     private static final int ROUNDS = 2;
 
     /** How many methods to suggest as delivery points. */

@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
 record ServicePaths(ServiceRounds service) {
 
     /**
-     * One further JVM gives the lines of all rows. If it fails, the verdicts stand without them.
+     * One further JVM gives the lines of all rows. If it fails, the verdicts are valid without them.
      *
      * @param withBackground whether messages are handled outside any row
      */

@@ -28,7 +28,9 @@ public final class Spinning {
     /** What a branch that depends on another thread may add to a method, for each operation. */
     private static final long INSTRUCTIONS_PER_RACE = 20;
 
-    /** The same for the way into and out of a blocking call, which a quick answer makes unnecessary. */
+    /**
+     * What entering and leaving a blocking call may add to a method, since a quick answer makes that call unnecessary.
+     */
     private static final long INSTRUCTIONS_PER_BLOCKING_CALL = 100;
 
     /** Less variation than this fraction of the cost leaves the default limits enough room. */
@@ -112,7 +114,7 @@ public final class Spinning {
             distance += Math.abs(difference.total().instructions());
             cost += first.total().instructions();
         }
-        // a loop that only the first operation runs waits for a thread to start, which is no part of the steady cost
+        // a loop that only the first operation runs waits for a thread to start, which is not part of the steady cost
         distances.keySet().retainAll(afterFirst(one).methods().keySet());
         long most = allowed;
         return distance > cost / HARMLESS_DIVISOR

@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 
 /** Selects the conditions that decide whether the counts of two JVMs that users started can be added or compared. */
 final class SuiteFingerprint {
-    /** The agent's entries that are taken over unchanged, besides those of the platform. */
+    /** The agent's entries that are copied unchanged, in addition to those that describe the platform. */
     private static final List<String> RELEVANT =
             List.of("array.header", "object.alignment", "pinned", "reference.size");
 
     /** Marks agents such as Mockito's, which are ignored because they attach only in JVMs whose tests need them. */
     private static final String ATTACHED = " (attached)";
 
-    /** How the agent's reason begins for a class that the user excluded. */
+    /** The prefix of the agent's reason for not counting a class that the user excluded. */
     private static final String BY_OPTION = "excluded by option ";
 
     private SuiteFingerprint() {}

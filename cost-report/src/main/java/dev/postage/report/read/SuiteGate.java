@@ -52,7 +52,7 @@ public record SuiteGate(
     /**
      * Judges the suite. The baseline may be missing only if one is being saved; the result then names none.
      *
-     * @param rerun a second run of some or all tests, which can clear those that grew by chance
+     * @param rerun a second run of some or all tests, which can show that their growth was noise
      * @throws LimitException if a limit is malformed or cannot apply to this suite
      * @throws IOException if the baseline is missing or damaged, or the second run had other code or conditions
      */
@@ -106,7 +106,7 @@ public record SuiteGate(
     }
 
     /**
-     * Checks that the baseline can tell every changed method of a suite.
+     * Checks that the baseline can reveal every changed method of a suite.
      *
      * @throws IOException if there is none, or if it or the suite knows only the classes that the tests loaded
      */
@@ -120,7 +120,7 @@ public record SuiteGate(
         }
     }
 
-    /** Counts that are left over from before a change would clear every regression. */
+    /** Rejects a second run of different code, because counts from before a change would clear every regression. */
     private static void requireSameCode(SuiteCost suite, SuiteCost rerun) throws IOException {
         MainResources resources = rerun.code().files().resources();
         if (!suite.fingerprint().differencesTo(rerun.fingerprint()).isEmpty()
@@ -217,7 +217,7 @@ public record SuiteGate(
     }
 
     /**
-     * Fails early, before any file is read.
+     * Checks that the baseline can be saved, so that the command fails before it reads any file.
      *
      * @throws IOException if {@link #save} could not write its file
      */

@@ -78,7 +78,7 @@ public final class SuiteReader {
     private final List<String> snapshots = new ArrayList<>();
     private final Set<String> warnings = new TreeSet<>();
 
-    /** Names the tests that only have counts of other code than today's; empty if there are none. */
+    /** The warning about tests that only have stale counts; empty if there are none. */
     private Optional<String> staleTests = Optional.empty();
 
     private SuiteReader(boolean oneBuild) {
@@ -86,20 +86,20 @@ public final class SuiteReader {
     }
 
     /**
-     * Reads the counts files that the user named, except those of other code than today's.
+     * Reads the counts files that the user named, except the stale ones.
      *
      * @param directory what the names are relative to
      * @param names files, folders and patterns; if empty, the folders that the manual suggests
-     * @throws IOException if a file is missing or damaged, the files were counted under different conditions, no test ran, or
-     *     a requested metric could not be counted. The message tells the user what to do
+     * @throws IOException if a file is missing or damaged, the files were counted under different conditions, no test
+     *     ran, or a requested metric could not be counted. The message tells the user what to do
      */
     public static SuiteCost read(Path directory, List<String> names) throws IOException {
         return new SuiteReader(false).readAll(directory, names, Optional.empty());
     }
 
     /**
-     * The same for the files of a build that Postage has run. Its JVMs may have different options, and one whose file is missing or
-     * damaged only loses its own tests.
+     * Reads the counts files of a build that Postage has run. Its JVMs may have different options, and a missing or
+     * damaged file only loses the tests of its own JVM.
      */
     public static SuiteCost read(Path directory, List<String> names, BuildFolders build) throws IOException {
         return new SuiteReader(true).readAll(directory, names, Optional.of(build));
@@ -130,7 +130,7 @@ public final class SuiteReader {
         return suite(builds);
     }
 
-    /** If all files are stale, they stay, so that the report has something to show. */
+    /** Removes the stale files, unless all are stale, so that the report has something to show. */
     private void leaveOutStale(Set<Path> found, Path directory) throws IOException {
         Set<Path> classFolders = new HashSet<>();
         for (Path file : found) {
@@ -324,7 +324,7 @@ public final class SuiteReader {
         }
     }
 
-    /** A missing class is an error only if no JVM has it. */
+    /** Fails if a requested metric could not be counted. A missing class is an error only if no JVM has it. */
     private void requireAllCounted() throws IOException {
         SortedMap<String, String> reasons = new TreeMap<>(metricProblems);
         reasons.keySet().removeAll(countedMetrics);

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /** Finds the jars that differ between two class paths. */
 public record JarChanges(List<Jar> before, List<Jar> after) {
-    /** The changes since the baseline that may be behind a breach, the likeliest first. */
-    static List<JarChange> behindBreach(Judged judged) {
+    /** The changes since the baseline that may have caused a breach, the likeliest first. */
+    static List<JarChange> suspectsOfBreach(Judged judged) {
         Optional<Recorded> baseline = judged.comparable()
                 .filter(recorded -> Libraries.versions(recorded.fingerprint()).isPresent());
         if (baseline.isEmpty() || !(judged.verdict() instanceof Verdict.Breach)) {
@@ -36,7 +36,7 @@ public record JarChanges(List<Jar> before, List<Jar> after) {
                 .toList();
     }
 
-    /** A fingerprint has neither groups nor files. */
+    /** The libraries that a fingerprint lists. A fingerprint has neither groups nor files. */
     private static List<Jar> jars(Fingerprint fingerprint) {
         return Libraries.versions(fingerprint).orElse(List.of()).stream()
                 .map(jar -> new Jar(new Library("", jar.getKey(), ""), jar.getValue(), Path.of("")))
@@ -99,7 +99,7 @@ public record JarChanges(List<Jar> before, List<Jar> after) {
                 .toList();
     }
 
-    /** Modules of one project may use several. */
+    /** The versions of a library. Modules of one project may use several. */
     private Optional<String> versions(List<Jar> jars, Library library) {
         String label = label(library);
         return Optional.of(jars.stream()

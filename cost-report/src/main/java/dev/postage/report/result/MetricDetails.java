@@ -65,7 +65,7 @@ public record MetricDetails(
                 ScenarioOnPlatform.of(judged).map(ScenarioOnPlatform::effect),
                 ScenarioNotices.notices(judged),
                 List.of(),
-                JarChanges.behindBreach(judged),
+                JarChanges.suspectsOfBreach(judged),
                 PeakDetails.of(judged.cost()));
     }
 

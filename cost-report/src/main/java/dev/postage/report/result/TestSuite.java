@@ -314,7 +314,7 @@ public record TestSuite(
                 && unmeasuredLimits.isEmpty();
     }
 
-    /** The same suite where it may pass with only new tests, as when other shards have the old ones. */
+    /** A copy of this suite that may pass with only new tests, for example if other shards have the old ones. */
     public TestSuite allowingNewTests() {
         return with(label, ShardPolicy.ofSuite(outcome(), hasOnlyNewTests()).code(), scope);
     }

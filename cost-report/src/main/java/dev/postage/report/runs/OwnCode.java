@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells a program's own classes from those of its libraries and the JDK.
+ * Distinguishes a program's own classes from those of its libraries and the JDK.
  *
  * @param prefixes packages, which include their subpackages, and classes, which include their nested classes
  */
@@ -22,7 +22,7 @@ public record OwnCode(Set<String> prefixes) {
         return of(conditions.find(Fingerprint.PACKAGES).orElse(""));
     }
 
-    /** The same from the value of that entry. */
+    /** Parses a list of packages and classes that are separated by spaces. */
     public static OwnCode of(String prefixes) {
         return new OwnCode(Stream.of(prefixes.split(" "))
                 .filter(prefix -> !prefix.isEmpty())
@@ -53,7 +53,9 @@ public record OwnCode(Set<String> prefixes) {
                 method.className().replace('.', '/').replace("$$inlined$", "$"));
     }
 
-    /** Whether it is a method of an own class. A baseline's sum of a package and an allocated type are not methods. */
+    /**
+     * Whether a key is a method of an own class. A baseline's sum of a package and an allocated type are not methods.
+     */
     public boolean declares(MethodKey method) {
         return !method.descriptor().isEmpty() && contains(method.className());
     }

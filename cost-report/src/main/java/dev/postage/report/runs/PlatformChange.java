@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * comparison, but the JDK's classes may cost more or less.
  *
  * @param before the conditions of a baseline
- * @param now those of a new measurement
+ * @param now the conditions of a new measurement
  */
 public record PlatformChange(Fingerprint before, Fingerprint now) {
     /** Name of the entry for the operating system, which older files lack. */

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Tells a pool that is filling up from a leak. Both retain threads and their thread-local values, or a large buffer now and then, but a
- * pool stops. So the load is repeated until a round passes in which those have not grown, and that round decides what is retained.
+ * Distinguishes a pool that is filling up from a leak. Both retain threads and their thread-local values, or a large
+ * buffer now and then, but a pool stops. So the load is repeated until a round passes in which those have not grown,
+ * and that round decides what is retained.
  */
 public final class PoolGrowth {
 
@@ -50,7 +51,10 @@ public final class PoolGrowth {
                 || (threads && (retains(before, after, messages) || directBytes(later) > directBytes(earlier)));
     }
 
-    /** Whether a few large arrays are new. An array that grows in place is no pool, and it pauses without having a bound. */
+    /**
+     * Whether a few large arrays are new. An array that grows in place is not a pool, and it pauses without having a
+     * bound.
+     */
     private static boolean gainsBuffers(LiveTypes before, LiveTypes after, long messages) {
         return after.sizes().keySet().stream()
                 .filter(LiveTypes::hasVariableSize)

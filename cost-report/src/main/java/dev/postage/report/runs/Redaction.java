@@ -67,7 +67,10 @@ public final class Redaction {
         };
     }
 
-    /** An inherited value is as unknown as a hidden one. */
+    /**
+     * Splits a list of variables, and treats inherited values as hidden. An inherited value is as unknown as a hidden
+     * one.
+     */
     private static List<String> variables(String environment) {
         return Stream.of(environment.split(" ", -1))
                 .map(variable -> variable.contains("=") ? variable : variable + "=" + HIDDEN)

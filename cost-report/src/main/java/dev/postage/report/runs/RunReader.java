@@ -40,7 +40,10 @@ final class RunReader {
         this.snapshots = new SnapshotSums(counts, this.filter, work);
     }
 
-    /** An estimate that left out the work of intrinsics would be far too low for some programs. */
+    /**
+     * Whether the counts allow a time estimate. An estimate that left out the work of intrinsics would be far too low
+     * for some programs.
+     */
     private boolean supportsTime() {
         return !counts.mixes().isEmpty()
                 && Unit.INSTRUCTIONS.label().equals(counts.fingerprint().get(Fingerprint.COUNTED));
@@ -132,7 +135,8 @@ final class RunReader {
             return Optional.of(new LoopIterations(
                     end.mark().delivery() - begin.mark().delivery() + 1, snapshots.window(begin, end)));
         } catch (RunException _) {
-            // other threads went on while the counters were copied, which does not affect the counts of the whole run
+            // other threads kept running while the counters were copied, which does not affect the counts of the whole
+            // run
             return Optional.empty();
         }
     }
@@ -171,7 +175,7 @@ final class RunReader {
         }
     }
 
-    /** @param running whether the JVM went on counting between the copies of its paths and its methods */
+    /** @param running whether the JVM kept counting between the copies of its paths and its methods */
     static boolean agree(Counts byPath, Counts byMethod, boolean running) {
         return running
                 ? isClose(byPath.instructions(), byMethod.instructions()) && isClose(byPath.blocks(), byMethod.blocks())
@@ -252,7 +256,7 @@ final class RunReader {
                 raw.methods(),
                 raw.hiddenCounted(),
                 raw.hiddenUncounted(),
-                // JaCoCo's agent is no part of the program, so no work can have moved there
+                // JaCoCo's agent is not part of the program, so no work can have moved there
                 CountsDecoder.uncounted(raw.excluded().stream()
                         .filter(type -> !type.className().startsWith(JACOCO))
                         .toList()),

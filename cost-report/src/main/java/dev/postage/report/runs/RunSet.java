@@ -278,7 +278,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
                 .toList();
     }
 
-    /** That of the largest run. */
+    /** The metadata of the largest run. */
     public RunMetadata metadata() {
         return upper().metadata();
     }

@@ -77,7 +77,7 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
         return measurements(row, Optional.empty());
     }
 
-    /** The same with {@link Observations#consumers}. */
+    /** Like {@link #measurements(ServiceRow)}, with the given {@link Observations#consumers}. */
     public List<RunSet> measurements(ServiceRow row, Optional<List<String>> consumers) {
         return rounds.stream()
                 .filter(round -> !row.isEndpoint() || round.rows().contains(row.name()))
@@ -107,8 +107,9 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
     }
 
     /**
-     * The methods of an endpoint's first request are only known if no second one came before the snapshot. A late message may also have
-     * ended while the snapshot was being taken, which then has its row, but not its work.
+     * The cost of a row's first request. The methods of an endpoint's first request are only known if no second one
+     * came before the snapshot. A late message may also have ended while the snapshot was being taken, which then has
+     * its row, but not its work.
      */
     private Tally coldTally(ServiceRow row, LoadRound round) {
         Tally counted = tally(row, cold);

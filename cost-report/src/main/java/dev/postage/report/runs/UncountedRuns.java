@@ -94,7 +94,7 @@ public record UncountedRuns(Map<String, String> byRow, String inBackground, long
         return code.is(Coverage.Kind.TRACED) || isForeignInitialiser(code);
     }
 
-    /** The same code, with a reason that says so if it is the static initialiser of a library or a test. */
+    /** Adds to the reason of uncounted code that it is the static initialiser of a library or a test, if it is one. */
     public static Coverage.Uncounted marked(Coverage.Uncounted code, Predicate<String> isMainClass) {
         int end = code.className().indexOf("#<clinit>");
         return end > 0 && isTraced(code) && !isMainClass.test(code.className().substring(0, end))
@@ -105,7 +105,10 @@ public record UncountedRuns(Map<String, String> byRow, String inBackground, long
                 : code;
     }
 
-    /** Whether it was {@link #marked}. No test is charged for such code, and no change is blamed for it. */
+    /**
+     * Whether uncounted code is the static initialiser of a library or a test, as {@link #marked} records. No test is
+     * charged for such code, and no change is blamed for it.
+     */
     public static boolean isForeignInitialiser(Coverage.Uncounted code) {
         return code.is(Coverage.Kind.FOREIGN_INITIALISER);
     }

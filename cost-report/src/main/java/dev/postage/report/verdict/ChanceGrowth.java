@@ -78,7 +78,7 @@ final class ChanceGrowth {
         return races && !obscured ? waived(judged) : judged;
     }
 
-    /** A pass if chance explains every limit that is broken or undecided; otherwise the same result. */
+    /** A pass if noise explains every limit that is broken or undecided; otherwise the same result. */
     static Judged waived(Judged judged) {
         List<LimitCheck> open = judged.checks().stream()
                 .filter(check -> check.fails() || check.undecided())

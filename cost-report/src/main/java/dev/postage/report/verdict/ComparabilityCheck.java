@@ -104,7 +104,10 @@ final class ComparabilityCheck {
         }
     }
 
-    /** The amounts are those of the largest size, and even unchanged code can have another class over another range. */
+    /**
+     * The difference in sizes, if there is one. The amounts are those of the largest size, and even unchanged code can
+     * have another class over another range.
+     */
     static Optional<Fingerprint.Difference> otherSizes(Recorded before, Cost cost) {
         Optional<String> then = before.scaling().map(ComparabilityCheck::sizes);
         Optional<String> now = cost.scaling().map(ComparabilityCheck::sizes);

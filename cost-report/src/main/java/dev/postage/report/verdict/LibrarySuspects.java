@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Decides which libraries may be behind a breach, if they have changed since the baseline.
+ * Decides which libraries may have caused a breach, if they have changed since the baseline.
  *
  * <p>A jar that keeps its version, such as a snapshot, is not seen to have changed.
  */
 public final class LibrarySuspects {
-    /** Code has grown if it has more than one part in this many of all growth in instructions. */
+    /** Code has grown if it has more than a tenth of all growth in instructions. */
     private static final int SHARE_DIVISOR = 10;
 
     private final NavigableMap<String, List<String>> byPackage = new TreeMap<>();
@@ -59,15 +59,18 @@ public final class LibrarySuspects {
     }
 
     /**
-     * A library can also cost more by what it has the JDK do. So unless the program's own code explains the growth, it
-     * is enough that the library runs, or that it has been removed.
+     * Whether a library is a suspect. A library can also cost more by what it has the JDK do. So unless the program's
+     * own code explains the growth, it is enough that the library runs, or that it has been removed.
      */
     public boolean contains(String library, boolean removed) {
         boolean runs = instructions.containsKey(library);
         return ownCause ? runs && growth.getOrDefault(library, 0L) > notable : runs || removed;
     }
 
-    /** The one that grew most comes first. Libraries that share a sum in the baseline are ordered by their cost. */
+    /**
+     * Orders libraries by their growth, largest first. Libraries that share a sum in the baseline are ordered by their
+     * cost.
+     */
     public Comparator<String> order() {
         return Comparator.comparingLong((String library) -> -Math.max(0, growth.getOrDefault(library, 0L)))
                 .thenComparingLong(library -> -instructions.getOrDefault(library, 0L));

@@ -33,7 +33,7 @@ public final class ScenarioOnPlatform {
      *
      * @param more how much more than {@code explained} it may have added
      * @param less how much less, at least 0
-     * @param lines those of the baseline, with what it adds to them
+     * @param lines the baseline's lines, with what the platform adds to them
      */
     record Share(Counts explained, Counts more, Counts less, List<RecordedLine> lines) {}
 
@@ -133,7 +133,10 @@ public final class ScenarioOnPlatform {
         return explained(rule(false), jdkChange).minus(explained).positivePart();
     }
 
-    /** If the JDK's classes are the same, then something else has changed, such as a file that the program reads. */
+    /**
+     * Whether the program or its input may have changed. If the JDK's classes are the same, then something else has
+     * changed, such as a file that the program reads.
+     */
     private boolean mayBeEdited() {
         return !platform.hasSameProgram() || (platform.hasSameJdkClasses() && !platform.mayBeOtherSystem());
     }

@@ -49,7 +49,10 @@ final class UnknownValues {
         return before.scope().omissions().stream().anyMatch(omission -> omission.affects(measure.id(), now));
     }
 
-    /** If neither the program nor the platform has changed, the growth is in how Postage counts. */
+    /**
+     * Whether a limit is broken only by a new release of Postage. If neither the program nor the platform has changed,
+     * the growth is in how Postage counts.
+     */
     private boolean isBrokenByPostage(LimitCheck check) {
         return check.fails()
                 && check.before()
@@ -75,7 +78,10 @@ final class UnknownValues {
         return !limit.permits(zero, now.lowest(measure));
     }
 
-    /** The class path of a test has Postage's own jar, so its digest also changes with each release. */
+    /**
+     * Whether the program has changed. The class path of a test has Postage's own jar, so its digest also changes with
+     * each release.
+     */
     private boolean isEdited() {
         if (before.fingerprint().testInputs().isPresent()) {
             return before.movedTo(now, Measure.steady(Metric.INSTRUCTIONS)) != 0;

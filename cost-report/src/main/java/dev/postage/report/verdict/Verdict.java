@@ -127,7 +127,7 @@ public sealed interface Verdict {
         /**
          * Another release of Postage saved the baseline, and did not measure some values as this one does.
          *
-         * @param measures those whose growth cannot be checked, at least one
+         * @param measures the measures whose growth cannot be checked, at least one
          */
         record OutdatedBaseline(List<Measure> measures) implements Obstacle {
             public OutdatedBaseline {
@@ -157,9 +157,11 @@ public sealed interface Verdict {
 
             /** Why a class is not counted although nothing failed. */
             public enum Kind {
-                /** It is a hidden class that was loaded before the agent started. Only older results have this. */
+                /**
+                 * The code is a hidden class that was loaded before the agent started. Only older results have this.
+                 */
                 HIDDEN,
-                /** It is excluded deliberately. */
+                /** The code is excluded deliberately. */
                 EXCLUDED
             }
         }

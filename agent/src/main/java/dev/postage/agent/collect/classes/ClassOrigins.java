@@ -75,12 +75,12 @@ public final class ClassOrigins {
         }
     }
 
-    /** Whether a class is from the project's main code, as far as the name of its folder or jar tells. */
+    /** Whether a class is from the project's main code, judging by the name of its folder or jar. */
     public static boolean isMainCode(String className, ProtectionDomain domain) {
         return isOwn(className, domain, false);
     }
 
-    /** The same for its tests. */
+    /** Whether a class is from the project's tests, judging by the name of its folder or jar. */
     public static boolean isTestCode(String className, ProtectionDomain domain) {
         return isOwn(className, domain, true);
     }

@@ -16,7 +16,7 @@ final class FieldSizes {
 
     /** Size in bytes. */
     static long of(Class<?> type) {
-        // the length of an array is the first thing behind its headers
+        // the length of an array is the first thing after its headers
         long end = PostageLayout.arrayBase[INTS] - (long) Integer.BYTES;
         for (Class<?> declaring = type; declaring != null; declaring = declaring.getSuperclass()) {
             for (Field field : declaring.getDeclaredFields()) {

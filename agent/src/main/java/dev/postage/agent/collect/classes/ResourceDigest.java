@@ -59,7 +59,7 @@ final class ResourceDigest {
     }
 
     /**
-     * The head of a resource's source, which tells what a person has written. It is an empty text if the build has
+     * The head of a resource's source, which shows what a person has written. It is an empty text if the build has
      * generated the resource, and absent if the module's sources cannot be found.
      */
     private static Optional<String> source(File root, String name) throws IOException {

@@ -46,7 +46,7 @@ public final class TypeSizes {
         return size;
     }
 
-    /** The same while the program is running, for a type that has just been instantiated. */
+    /** The size in bytes of a type that has just been instantiated, while the program is running. */
     public static long now(Instrumentation vm, CoverageLog coverage, SiteRegistry.Entry entry, String type) {
         Class<?> found = seenBy(entry, type);
         if (found == null) {

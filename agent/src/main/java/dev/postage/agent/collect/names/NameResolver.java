@@ -153,7 +153,7 @@ public final class NameResolver {
         /**
          * Takes what was allocated of one type.
          *
-         * @param type index of the name under which it stands among methods
+         * @param type the index of the type's name among the methods
          */
         void add(int type, long blocks, long bytes);
     }

@@ -15,7 +15,7 @@ final class NativeWork {
     private NativeWork() {}
 
     /**
-     * The work that the events at a site stand for; empty if they are none, or their own metric is priced.
+     * The kind of work that the events at a site represent; empty if there is none, or if their own metric has a price.
      *
      * @param callerClass binary name of the class that has the site
      * @param caller name of the method that has it

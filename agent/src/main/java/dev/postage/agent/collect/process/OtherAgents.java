@@ -112,7 +112,7 @@ public final class OtherAgents {
         try {
             return new File(place.toURI()).getName();
         } catch (URISyntaxException | IllegalArgumentException e) {
-            // a jar that is no file, such as one in another
+            // a jar that is not a plain file, such as one in another
             return type.getName();
         }
     }

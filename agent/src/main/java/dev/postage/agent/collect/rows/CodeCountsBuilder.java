@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Names the code that tests and listeners ran, for the counts file. */
+/** Resolves the code that tests and listeners ran to names, for the counts file. */
 public final class CodeCountsBuilder {
     private final SiteRegistry registry;
     private final ClassOrigins origins;
@@ -50,7 +50,7 @@ public final class CodeCountsBuilder {
         setUps.add(setUp);
     }
 
-    /** Names the details of a first run and of the later ones. */
+    /** Combines the details of a first run and of the later ones, and resolves their code to names. */
     CodeCounts.Point details(InvocationDetails first, InvocationDetails later) {
         InvocationDetails all = first.plus(later, 1);
         long[] rows = all.code.toArray();

@@ -38,7 +38,10 @@ final class Extremes {
         }
     }
 
-    /** A message's share of a batch is rounded up here and down for the minimum, so that the mean lies between the two. */
+    /**
+     * Updates the maximum after a run has grown. A message's share of a batch is rounded up here and down for the
+     * minimum, so that the mean lies between the two.
+     */
     void grew(RunTotals run) {
         for (int i = 0; i < run.totals.length; i++) {
             long share = run.messages == 1 ? run.totals[i] : (run.totals[i] + run.messages - 1) / run.messages;

@@ -151,7 +151,7 @@ public final class RowRegistry {
 
     private synchronized InvocationStatistics generated(GeneratedTests.Name test, MethodName body) {
         boolean indirect = body.name().equals(GeneratedTests.RUN_TEST);
-        // the method that JUnit 3 goes on to call may be a test by its annotation too, and must share the row
+        // the method that JUnit 3 calls next may be a test by its annotation too, and must share the row
         String key = test.className() + (indirect ? "#" + test.name() + "()V" : "#generated " + test.name());
         if (!byKey.containsKey(key)) {
             // the body is shared by many tests, so its name must not identify any

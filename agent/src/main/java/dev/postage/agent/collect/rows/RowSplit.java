@@ -41,7 +41,7 @@ final class RowSplit {
         return row;
     }
 
-    /** Which handlers a batch enters is a matter of chance. */
+    /** Records that a batch was seen. Which handlers a batch enters is nondeterministic. */
     synchronized void sawBatch() {
         hasBatches = true;
     }

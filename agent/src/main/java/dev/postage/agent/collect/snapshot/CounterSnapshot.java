@@ -88,7 +88,7 @@ public final class CounterSnapshot {
             return ThreadCounts.VM_BYTES_UNKNOWN;
         }
         if (state.thread == Thread.currentThread() && !state.ended) {
-            // muted: the agent's part began with -allocated() and stands open, so both cancel out
+            // muted: the agent's part began with -allocated() and is still open, so both cancel out
             return -state.agentBytes - state.bytesBeforeCounting;
         }
         long bytes = allocated.of(state.thread);

@@ -49,7 +49,7 @@ public final class SnapshotRecorder {
         trial.mark(Mark.Kind.DELIVERY_END.code(), 1);
         trial.ends(PostageThreads.current());
         trial.finish();
-        // the thread goes on after all
+        // the thread continues after all
         PostageBuffers.lend(PostageThreads.current());
     }
 

@@ -91,7 +91,10 @@ public final class CostBuilder {
         return used;
     }
 
-    /** A request runs few of a class's methods, and reading the slots of the others would take longer than the request itself. */
+    /**
+     * Adds only the groups of slots that the page's mask marks as used. A request runs few of a class's methods, and
+     * reading the slots of the others would take longer than the request itself.
+     */
     private boolean addMarked(ClassSlots slots, long[] page, int number, long[] target) {
         long mask = page[0];
         page[0] = 0;

@@ -109,7 +109,7 @@ public final class CounterTotals {
         return of(sums[0], sums[1]);
     }
 
-    /** The same for the tree of a thread that may be running, in which only the links to callers are stable. */
+    /** The totals for the tree of a thread that may be running, in which only the links to callers are stable. */
     public InvocationCost ofRunning(PostageTree tree, int firstClass) {
         long[][][] sums = {{}, {}};
         for (PostageTreeNode node : tree.nodes) {

@@ -24,7 +24,7 @@ public final class InvocationDetails {
     /** Why the counts cannot be trusted, as a clause; empty if they can. */
     public final String problem;
 
-    /** The error behind that problem, if the stack overflowed; otherwise null. */
+    /** The error that caused the problem, if the stack overflowed; otherwise null. */
     public final Throwable overflow;
 
     /** Details without any work. */

@@ -107,7 +107,10 @@ public final class MethodMeters {
         PostageMethodCosts.describe(classNumber, columns);
     }
 
-    /** The nested classes of {@code Pattern} do the matching, once they have been built. */
+    /**
+     * Whether a method is part of compiling a regular expression. The nested classes of {@code Pattern} do the
+     * matching, once they have been built.
+     */
     private static boolean compilesPatterns(String className, String method) {
         if (className.equals(PATTERN)) {
             return !method.startsWith("match")
@@ -160,7 +163,7 @@ public final class MethodMeters {
                     addFreeCalls((int) (entry >> ROW_BITS), row[PostageMethodMeter.CALLS]);
                     continue;
                 }
-                // the patterns and files of a first use are no waste
+                // the patterns and files of a first use are not waste
                 Arrays.fill(row, PostageMethodMeter.PATTERNS, PostageMethodMeter.FIRST_USES, 0);
             }
             // a running thread may have spoilt an open call

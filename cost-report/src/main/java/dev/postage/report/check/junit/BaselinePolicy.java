@@ -27,15 +27,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Decides for a test with {@code @MessageCost} which baseline entry is its own, whether it is compared with that entry, and
- * when the entry is saved.
+ * Decides for a test with {@code @MessageCost} which baseline entry is its own, whether it is compared with that entry,
+ * and when the entry is saved.
  *
- * <p>The entry of a renamed test can only be recognised by what the test runs. So such a test is measured as a new
- * one, and compared with its old entry afterwards.
+ * <p>The entry of a renamed test can only be recognised by what the test runs. So such a test is measured as a new one,
+ * and compared with its old entry afterwards.
  *
  * @param test what is to be checked
  * @param mode what the build asks for
- * @param baselines those of the project
+ * @param baselines the project's baselines
  * @param onBuildServer whether a missing entry is an error, because nobody would commit a saved one
  */
 public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines baselines, boolean onBuildServer) {
@@ -95,7 +95,10 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
         return baselines.entry(test.baseline(), test.name());
     }
 
-    /** A shared JVM measures neither cold starts nor retained memory, and proves nothing. */
+    /**
+     * Whether the test may run in a shared JVM, which measures neither cold starts nor retained memory, and proves
+     * nothing.
+     */
     boolean mayShareJvm() {
         return mode != TestMode.PROVE
                 && mode != TestMode.COMPARE
@@ -143,7 +146,9 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
         var unused = write(saved.with(saved.metadata().with(markers)), Optional.empty(), meter);
     }
 
-    /** The baseline decides about a test, unless its entry is about to be saved, or it has none and needs none. */
+    /**
+     * Judges a cost against the baseline, unless the test's entry is about to be saved, or it has none and needs none.
+     */
     Judged judge(Cost cost, Optional<TestEntry> entry) {
         boolean hasBaselineToMeet = entry.isPresent() || test.needsBaseline();
         if (hasBaselineToMeet && !saves(entry)) {

@@ -170,7 +170,10 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
                 cost.figures().messages() + " " + ownMethods(Recorded.of(cost).methods(), own));
     }
 
-    /** A baseline may have added some of them up under the name of their package. */
+    /**
+     * The exact counts of the program's own methods. A baseline may have added some of them up under the name of their
+     * package.
+     */
     private static SortedMap<MethodKey, Counts> ownMethods(SortedMap<MethodKey, Counts> all, OwnCode own) {
         SortedMap<MethodKey, Counts> methods = new TreeMap<>(all);
         methods.keySet()

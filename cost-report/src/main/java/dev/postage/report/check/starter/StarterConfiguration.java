@@ -230,7 +230,7 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
         }
     }
 
-    /** One value needs no list. */
+    /** Formats values as a YAML list, or a single value as a scalar. */
     private static String values(List<String> values) {
         return values.size() == 1 ? YamlScalars.text(values.getFirst()) : YamlScalars.list(values);
     }

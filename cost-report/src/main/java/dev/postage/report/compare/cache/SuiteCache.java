@@ -86,9 +86,9 @@ public final class SuiteCache {
     }
 
     /**
-     * @param libraries a digest of each module's
+     * @param libraries a digest of each module's libraries
      * @param unreached the modules whose tests did not run
-     * @param pathLength that of the folder in which the tests ran
+     * @param pathLength the length of the path of the folder in which the tests ran
      */
     record Entry(SavedSuites suites, Map<String, String> libraries, List<String> unreached, int pathLength) {
         boolean covers(CountedSuites now) {

@@ -107,7 +107,7 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
                 .forEach(each -> found.putIfAbsent(each.line().line() + each.remedy(), each));
         for (DoublingRule rule : rules) {
             MethodWorkload work = rule.work();
-            MethodCost cost = work.all().getOrDefault(key, MethodCost.NONE);
+            MethodCost cost = work.totalAfter().getOrDefault(key, MethodCost.NONE);
             Counts growth = work.before(key).calls() > 0 ? work.growth(key) : Counts.ZERO;
             ChangedLineWaste lines = new ChangedLineWaste(method, cost, growth);
             Stream<Waste> hints = Stream.concat(lines.mocksInLoops(work.before(key)), lines.listSearches());
@@ -125,7 +125,7 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
                 ChangedMethod.Totals.of(present(work, key)),
                 rule.isMoved(key),
                 new ComparedWork(work, key).isTooSmall()
-                        ? Optional.of(ChangedMethod.Totals.of(work.allBefore().get(key)))
+                        ? Optional.of(ChangedMethod.Totals.of(work.totalBefore().get(key)))
                         : Optional.empty(),
                 showsComparison(work, key) && work.isCheaper(key),
                 new ComparedWork(work, key).mayHaveGrown());
@@ -144,7 +144,7 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
     }
 
     private static MethodCost present(MethodWorkload work, MethodKey key) {
-        return showsComparison(work, key) ? work.after(key) : work.all().getOrDefault(key, MethodCost.NONE);
+        return showsComparison(work, key) ? work.after(key) : work.totalAfter().getOrDefault(key, MethodCost.NONE);
     }
 
     private static ChangedMethod.Line line(

@@ -68,7 +68,8 @@ public final class MethodComparison {
     /** @param compared whether only work that both sides did counts */
     boolean hasCost(MethodKey method, boolean compared) {
         return workloads.stream()
-                .anyMatch(work -> compared ? work.compares(method) : work.all().containsKey(method));
+                .anyMatch(work ->
+                        compared ? work.compares(method) : work.totalAfter().containsKey(method));
     }
 
     /** The edited methods that cost exactly as before in all compared work, which may have missed the edit. */

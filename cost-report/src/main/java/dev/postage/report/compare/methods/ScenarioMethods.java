@@ -58,7 +58,7 @@ public record ScenarioMethods(MethodComparison table, Set<String> edited) {
         now.lines().calls().methods().ifPresent(costs -> {
             MethodWorkload work =
                     new MethodWorkload(now.scenario().name(), new HashMap<>(), new HashMap<>(), new HashMap<>(costs));
-            work.all().keySet().retainAll(table.edits().methods().keySet());
+            work.totalAfter().keySet().retainAll(table.edits().methods().keySet());
             before.filter(old -> old.lines().calls().methods().isPresent()).ifPresent(old -> compare(old, now, work));
             table.add(work);
         });
@@ -70,12 +70,12 @@ public record ScenarioMethods(MethodComparison table, Set<String> edited) {
         Set<MethodKey> earlier = ranIn(before);
         earlier.addAll(costs.keySet());
         Set<MethodKey> later = ranIn(now);
-        work.after().putAll(work.all());
+        work.comparedAfter().putAll(work.totalAfter());
         table.edits().successors(earlier).forEach((old, method) -> {
             if (!costs.containsKey(old)) {
-                work.after().remove(method);
-            } else if (work.all().containsKey(method) || !later.contains(method)) {
-                work.before().put(method, new MethodCost(costs.get(old).total(), Map.of()));
+                work.comparedAfter().remove(method);
+            } else if (work.totalAfter().containsKey(method) || !later.contains(method)) {
+                work.comparedBefore().put(method, new MethodCost(costs.get(old).total(), Map.of()));
             }
         });
     }

@@ -94,7 +94,14 @@ public final class ShardMethods {
 
     private static Map<String, Map<MethodKey, MethodCost>> sides(MethodWorkload work) {
         return new TreeMap<>(Map.of(
-                "before", work.before(), "after", work.after(), "all", work.all(), "allBefore", work.allBefore()));
+                "before",
+                work.comparedBefore(),
+                "after",
+                work.comparedAfter(),
+                "all",
+                work.totalAfter(),
+                "allBefore",
+                work.totalBefore()));
     }
 
     private static MethodCost cost(ShardResult.Sum sum) {

@@ -64,9 +64,9 @@ record BackgroundCosts(Edits edits) {
                 code.files().owners(ran.stream().map(CodeChange::key).toList());
         Set<MethodKey> compared = new HashSet<>();
         for (CodeChange change : ran) {
-            boolean inComparedMethod =
-                    change.kind() == CodeChange.Kind.ADDED && !work.after().isEmpty();
-            Map<MethodKey, MethodCost> costs = inComparedMethod ? work.all() : work.after();
+            boolean inComparedMethod = change.kind() == CodeChange.Kind.ADDED
+                    && !work.comparedAfter().isEmpty();
+            Map<MethodKey, MethodCost> costs = inComparedMethod ? work.totalAfter() : work.comparedAfter();
             if (costs.containsKey(owners.getOrDefault(change.key(), change.key()))) {
                 compared.add(change.key());
             }

@@ -26,12 +26,18 @@ record GainCheck(SuiteComparison comparison, Experiment experiment, List<ModuleV
 
     /** The costs in the tests, with the methods whose gain has repeated as the confirmed ones. */
     MethodWorkload applyTo(MethodWorkload work) throws LimitException, InterruptedException {
-        List<Saving> savings = work.after().keySet().stream()
+        List<Saving> savings = work.comparedAfter().keySet().stream()
                 .filter(work::looksCheaper)
                 .flatMap(method -> largestSaving(method).stream())
                 .toList();
         Set<MethodKey> confirmed = savings.isEmpty() ? Set.of() : repeated(savings);
-        return new MethodWorkload(work.name(), work.before(), work.after(), work.all(), work.allBefore(), confirmed);
+        return new MethodWorkload(
+                work.name(),
+                work.comparedBefore(),
+                work.comparedAfter(),
+                work.totalAfter(),
+                work.totalBefore(),
+                confirmed);
     }
 
     private Optional<Saving> largestSaving(MethodKey method) {

@@ -211,7 +211,7 @@ public record SavedMethodCosts(
                     && suite.coverage().doesSameWork(row)
                     && (row.cost().isSetUp() || runsIn(entries) == row.runsNow());
             if (compared) {
-                add(entries, row.runsNow(), successors, sums.before());
+                add(entries, row.runsNow(), successors, sums.comparedBefore());
             }
             for (InclusiveCost cost : row.cost().inclusive()) {
                 MethodKey key = MethodCost.keyOf(cost);
@@ -219,29 +219,33 @@ public record SavedMethodCosts(
                     continue;
                 }
                 if (edits.isEditedIn(key, cost.method().className())) {
-                    sums.all().merge(key, MethodCost.of(cost), MethodCost::plus);
+                    sums.totalAfter().merge(key, MethodCost.of(cost), MethodCost::plus);
                     if (compared) {
                         ranEdited.add(key);
                     }
                 }
                 if (compared) {
-                    sums.after().merge(key, MethodCost.of(cost), MethodCost::plus);
+                    sums.comparedAfter().merge(key, MethodCost.of(cost), MethodCost::plus);
                 }
             }
         }));
         // the costs of an unchanged anonymous class say nothing about an edited one with the same key
-        sums.before().keySet().removeIf(key -> sums.after().containsKey(key) && !ranEdited.contains(key));
-        sums.after().keySet().retainAll(ranEdited);
-        Set<MethodKey> judged = Set.copyOf(sums.all().keySet());
+        sums.comparedBefore()
+                .keySet()
+                .removeIf(key -> sums.comparedAfter().containsKey(key) && !ranEdited.contains(key));
+        sums.comparedAfter().keySet().retainAll(ranEdited);
+        Set<MethodKey> judged = Set.copyOf(sums.totalAfter().keySet());
         verdicts.values().stream()
                 .flatMap(JudgedSuite::replacedRows)
                 .forEach(row -> row.costsOf(key -> edits.methods().containsKey(key) && !judged.contains(key))
-                        .forEach((key, cost) -> sums.all().merge(key, cost, MethodCost::plus)));
+                        .forEach((key, cost) -> sums.totalAfter().merge(key, cost, MethodCost::plus)));
         rows.values().stream()
                 .flatMap(module -> module.values().stream())
-                .forEach(row -> add(row, runsIn(row), successors, sums.allBefore()));
+                .forEach(row -> add(row, runsIn(row), successors, sums.totalBefore()));
         dropUnmeasured(sums, verdicts.values());
-        sums.after().keySet().removeIf(key -> !sums.allBefore().containsKey(key) && ranUnmeasured(bases.values(), key));
+        sums.comparedAfter()
+                .keySet()
+                .removeIf(key -> !sums.totalBefore().containsKey(key) && ranUnmeasured(bases.values(), key));
         return sums;
     }
 
@@ -262,12 +266,12 @@ public record SavedMethodCosts(
 
     /** A method that ran without a meter, as one that is too large does, must not seem to cost nothing. */
     private static void dropUnmeasured(MethodWorkload sums, Collection<JudgedSuite> verdicts) {
-        if (!sums.all().keySet().containsAll(sums.before().keySet())) {
+        if (!sums.totalAfter().keySet().containsAll(sums.comparedBefore().keySet())) {
             verdicts.stream()
                     .flatMap(suite -> suite.cost().methodCosts().keySet().stream())
                     .map(SourceNames::stable)
-                    .filter(method -> !sums.all().containsKey(method))
-                    .forEach(sums.before()::remove);
+                    .filter(method -> !sums.totalAfter().containsKey(method))
+                    .forEach(sums.comparedBefore()::remove);
         }
     }
 

@@ -10,19 +10,19 @@ import java.util.Set;
  * What the changed methods cost in the tests, or in one scenario. The keys are the stable names that the methods have
  * after the change. The <i>compared</i> work is the work that ran at both commits.
  *
- * @param before the costs at the base, in the compared work
- * @param after the costs after the change, in the compared work
- * @param all the costs after the change in all work, including new and edited tests
- * @param allBefore the costs at the base in all work, including edited and deleted tests
+ * @param comparedBefore the costs at the base, in the compared work
+ * @param comparedAfter the costs after the change, in the compared work
+ * @param totalAfter the costs after the change in all work, including new and edited tests
+ * @param totalBefore the costs at the base in all work, including edited and deleted tests
  * @param confirmed the methods whose change a second run has confirmed: failing growth on background threads, or a gain
  *     in the tests
  */
 public record MethodWorkload(
         String name,
-        Map<MethodKey, MethodCost> before,
-        Map<MethodKey, MethodCost> after,
-        Map<MethodKey, MethodCost> all,
-        Map<MethodKey, MethodCost> allBefore,
+        Map<MethodKey, MethodCost> comparedBefore,
+        Map<MethodKey, MethodCost> comparedAfter,
+        Map<MethodKey, MethodCost> totalAfter,
+        Map<MethodKey, MethodCost> totalBefore,
         Set<MethodKey> confirmed) {
     /** The name of the ordinary tests, with the requests that they make. */
     public static final String TESTS = "tests";
@@ -36,10 +36,10 @@ public record MethodWorkload(
     /** A workload that is either compared whole or not at all. */
     public MethodWorkload(
             String name,
-            Map<MethodKey, MethodCost> before,
-            Map<MethodKey, MethodCost> after,
-            Map<MethodKey, MethodCost> all) {
-        this(name, before, after, all, Map.of(), Set.of());
+            Map<MethodKey, MethodCost> comparedBefore,
+            Map<MethodKey, MethodCost> comparedAfter,
+            Map<MethodKey, MethodCost> totalAfter) {
+        this(name, comparedBefore, comparedAfter, totalAfter, Map.of(), Set.of());
     }
 
     public boolean isBackground() {
@@ -47,11 +47,11 @@ public record MethodWorkload(
     }
 
     public MethodCost before(MethodKey method) {
-        return before.getOrDefault(method, MethodCost.NONE);
+        return comparedBefore.getOrDefault(method, MethodCost.NONE);
     }
 
     public MethodCost after(MethodKey method) {
-        return after.getOrDefault(method, MethodCost.NONE);
+        return comparedAfter.getOrDefault(method, MethodCost.NONE);
     }
 
     /** A method's cost before and after the change, in the compared work. */

@@ -112,7 +112,7 @@ public record SuiteCost(
                 .toList());
     }
 
-    /** Whether the agent has kept scaffolding apart, and its rows leave that out. */
+    /** Whether the agent counted the scaffolding separately, so that the rows exclude it. */
     public boolean leavesOutScaffolding() {
         return tests.stream().anyMatch(row -> row.whole().isPresent());
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public record SuiteReads(List<ReadPath> paths, boolean complete) {
     public static final SuiteReads NONE = new SuiteReads(List.of(), true);
 
-    /** Those of one JVM. */
+    /** The reads of one JVM. */
     public static SuiteReads in(Map<String, String> fingerprint) {
         return new SuiteReads(
                 ReadPath.in(fingerprint),

@@ -32,7 +32,7 @@ record BarPanel(String title, List<Result.Entry> entries, MetricId metric) {
     /** A smaller change is drawn as no change. */
     private static final long NOTABLE_PER_MILLE = 5;
 
-    /** The same for the estimate of time, in which a few percent mean nothing. */
+    /** The smallest change that is drawn in the time estimate, in which a few percent mean nothing. */
     private static final long NOTABLE_TIME_PER_MILLE = 100;
 
     /** Draws the panel with its upper left corner at x and y. */

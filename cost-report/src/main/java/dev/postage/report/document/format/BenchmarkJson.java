@@ -102,7 +102,10 @@ public final class BenchmarkJson {
         return values;
     }
 
-    /** A series that falls to zero gets that last point, if a baseline shows the fall. */
+    /**
+     * Whether a metric is above zero now or in the baseline. A series that falls to zero gets that last point, if a
+     * baseline shows the fall.
+     */
     private static boolean isOrWasAboveZero(Measured measured, MetricId metric) {
         return Stream.concat(Stream.of(measured.steady().of(metric)), MetricFormatter.before(measured, metric).stream())
                 .anyMatch(amount -> amount.difference() > 0);

@@ -36,7 +36,10 @@ public final class CodeQualityJson {
         return issues.toPrettyString() + "\n";
     }
 
-    /** GitLab tells new issues from known ones by this, so it has neither a line number nor a cost. */
+    /**
+     * Identifies an issue. GitLab uses this to distinguish new issues from known ones, so it has neither a line number
+     * nor a cost.
+     */
     private static String identity(Annotation annotation) {
         Place place = annotation.place();
         return SourceNames.stable(place.className() + "#" + place.method() + " " + annotation.action());

@@ -50,7 +50,10 @@ public final class GitHubAnnotations {
         return message(text).replace(":", "%3A").replace(",", "%2C");
     }
 
-    /** A build tool may put something in front of the line, and then the runner tries the older syntax on it. */
+    /**
+     * Escapes a message. A build tool may put something in front of the line, and then the runner tries the older
+     * syntax on it.
+     */
     private static String message(String text) {
         return text.replace("%", "%25")
                 .replace("\r", "%0D")

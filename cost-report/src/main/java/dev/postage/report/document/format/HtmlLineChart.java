@@ -51,7 +51,10 @@ record HtmlLineChart(Chart chart) {
         return predicted.then(measured).inBlock("g" + side(series));
     }
 
-    /** A polyline takes no percentages, so it gets a viewport of 100 by 100 that is stretched over the plot. */
+    /**
+     * Draws a line through these points. A polyline takes no percentages, so it gets a viewport of 100 by 100 that is
+     * stretched over the plot.
+     */
     private Html line(List<Point> points) {
         String corners =
                 points.stream().map(point -> x(point) + "," + y(point.y())).collect(Collectors.joining(" "));

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Collects the source lines behind the broken limits and notices of a report. */
+/** Collects the source lines responsible for the broken limits and notices of a report. */
 final class LineAnnotations {
     private LineAnnotations() {}
 

@@ -72,7 +72,7 @@ public final class LocalPaths {
         return Stream.of(text, MarkdownEscaper.text(text));
     }
 
-    /** Those of scenarios, tests and requests, and of what they count, such as SQL statements. */
+    /** The names of scenarios, tests and requests, and of what they count, such as SQL statements. */
     private static Stream<String> names(Result report) {
         List<String> names = new ArrayList<>();
         report.scenarios().forEach(scenario -> names.add(scenario.name()));

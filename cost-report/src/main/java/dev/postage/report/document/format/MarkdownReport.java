@@ -23,7 +23,10 @@ public final class MarkdownReport {
     /** The size that a comment aims at, in bytes, for a harmless change. */
     private static final int HARMLESS_BYTES = 2_000;
 
-    /** The same for each cause of a failure, and for any other comparison of two sides. */
+    /**
+     * The size that a comment aims at, in bytes, for each cause of a failure, and for any other comparison of two
+     * sides.
+     */
     private static final int BYTES_PER_CAUSE = 6_000;
 
     /** Room for the exit code, and for the line that names the omitted sections. */
@@ -121,7 +124,7 @@ public final class MarkdownReport {
                 .orElse(WRITERS.getLast());
     }
 
-    /** Writes the sections that fit into so many bytes, and adds the titles of the others to a list. */
+    /** Writes the sections that fit into {@code room} bytes, and adds the titles of the others to a list. */
     private static String write(List<Section> sections, MarkdownWriter writer, int room, List<String> omitted) {
         StringBuilder out = new StringBuilder();
         int left = room;
@@ -137,7 +140,10 @@ public final class MarkdownReport {
         return out.toString();
     }
 
-    /** The sign in the heading tells a pass from a failure, but not whether a warning ends with exit code 0. */
+    /**
+     * The sign in the heading distinguishes a pass from a failure, but does not show whether a warning ends with exit
+     * code 0.
+     */
     private static String footer(Page page, List<String> omitted) {
         List<String> sentences = new ArrayList<>();
         if (page.exitCode() != 0 && page.verdict().tone() != Tone.BAD) {

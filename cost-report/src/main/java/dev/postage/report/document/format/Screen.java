@@ -96,7 +96,7 @@ record Screen(int rows, int parts, Detail detail) {
                 .findFirst();
     }
 
-    /** The same for a passing report that is too long, whose tables lose their ends first. */
+    /** Shortens a passing report that is too long, starting with the ends of its tables. */
     static String fitPassing(Function<Screen, String> body, Function<Screen, String> ending) {
         return fit(
                 USUAL_LINES,
@@ -183,7 +183,10 @@ record Screen(int rows, int parts, Detail detail) {
                 .toList();
     }
 
-    /** Broken limits, and the notes on why a result has no verdict, are the failure itself. */
+    /**
+     * Whether a block is a list that only supports the verdict. Broken limits, and the notes on why a result has no
+     * verdict, are the failure itself.
+     */
     private static boolean isSupportingList(Block block) {
         return block instanceof Block.Labelled list
                 && !list.label().isEmpty()
@@ -195,7 +198,10 @@ record Screen(int rows, int parts, Detail detail) {
                 || (block instanceof Block.Items items && items.noun().equals(Noun.Special.NOTE));
     }
 
-    /** The expensive lines are what the user asked for, so everything else makes room for them. */
+    /**
+     * Whether a block lists source lines. The expensive lines are what the user asked for, so everything else makes
+     * room for them.
+     */
     static boolean listsLines(Block block) {
         return block instanceof Block.Labelled list
                 && list.content().stream()
@@ -203,7 +209,7 @@ record Screen(int rows, int parts, Detail detail) {
                                 part instanceof Table table && table.noun().equals(Noun.Special.SOURCE_LINE));
     }
 
-    /** How many of so many entries to show. The last one takes no more room than saying that it is missing. */
+    /** How many of the entries to show. The last one takes no more room than saying that it is missing. */
     int shown(int entries, Noun noun) {
         int most = rows;
         if (noun.equals(Noun.Special.BROKEN_LIMIT)) {
@@ -215,12 +221,12 @@ record Screen(int rows, int parts, Detail detail) {
         return entries - 1 <= most || noun.equals(Noun.Special.SOURCE_LINE) ? entries : most;
     }
 
-    /** The same for the rows of a main table, which stays whole until whole scenarios or causes are left out. */
+    /** How many rows of a main table to show. It stays whole until whole scenarios or causes are left out. */
     int shownOfMain(int entries) {
         return entries - 1 <= (long) parts * USUAL_ROWS ? entries : parts * USUAL_ROWS;
     }
 
-    /** Breaks printable text into lines that fit after an indent of so many columns. */
+    /** Breaks printable text into lines that fit after an indent of this many columns. */
     List<String> wrap(String text, int indent) {
         int room = LineBreaks.COLUMNS - indent;
         int longest = detail == Detail.TERSE ? SHORT_NAME_WIDTH : room - LineBreaks.HANGING_INDENT.length();

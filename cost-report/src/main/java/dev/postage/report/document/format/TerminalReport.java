@@ -92,7 +92,7 @@ public final class TerminalReport {
         return render(report, coloured, verbosity, HINT);
     }
 
-    /** The same with another {@link #HINT}. */
+    /** Renders the report with another {@link #HINT}. */
     public static String render(Result report, boolean coloured, Verbosity verbosity, String hint) {
         Page page = ReportSections.forTerminal(report, verbosity);
         List<Section> sections = new ArrayList<>();

@@ -60,7 +60,10 @@ public final class TerminalWriter {
         return this;
     }
 
-    /** The only failure of a report has the verdict as its heading. */
+    /**
+     * Whether a section continues the verdict, without a heading of its own. The only failure of a report has the
+     * verdict as its heading.
+     */
     private static boolean continuesVerdict(Section section) {
         return !section.titledInTerminal()
                 && section.content().getFirst() instanceof Block.Series series

@@ -93,7 +93,7 @@ final class Notes {
         return report.measured().stream().map(notes).flatMap(List::stream).toList();
     }
 
-    /** The rows of a service share one JVM, so a note on it is given once. */
+    /** The notes of each program. The rows of a service share one JVM, so a note on it is given once. */
     private static List<String> ofEachProgram(Result report, Function<Measured, List<String>> notes) {
         return ofEach(
                 report,

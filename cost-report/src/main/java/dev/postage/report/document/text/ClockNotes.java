@@ -44,7 +44,10 @@ public final class ClockNotes {
         };
     }
 
-    /** A fixed date is the rule, so it is only worth a note if the lines show that the program uses it. */
+    /**
+     * Whether the date deserves a note. A fixed date is the rule, so it is only worth a note if the lines show that the
+     * program uses it.
+     */
     private static boolean couldMatter(Measured measured, DateRead date) {
         Optional<Boolean> used = measured.sourceLines()
                 .filter(lines -> !lines.costliest().isEmpty())

@@ -7,7 +7,7 @@ import dev.postage.report.result.Result;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells a test with {@code @MessageCost} about the work of its server that it does not count. */
+/** Words the notes on server work that a test with {@code @MessageCost} does not count. */
 public final class ServerTestNotes {
     private static final int MAX_NAMES = 3;
     private static final String ONLY_CLIENT = "Only the client's side of this test's HTTP calls is counted. If it"

@@ -72,7 +72,10 @@ public final class ThreadNotes {
         return listed.isEmpty() ? "" : ", with " + listed;
     }
 
-    /** The instructions are the metric's if it has any, so that a report shows only one estimate. */
+    /**
+     * The total work of other threads. The instructions are the metric's if it has any, so that a report shows only one
+     * estimate.
+     */
     private static Counts total(Measured measured) {
         Counts sum =
                 measured.metricDetails().otherPools().stream().map(Pool::work).reduce(Counts.ZERO, Counts::plus);

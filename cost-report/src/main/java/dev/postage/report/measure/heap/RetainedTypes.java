@@ -74,7 +74,10 @@ final class RetainedTypes {
         return retained;
     }
 
-    /** A structure can seem to gain more than is retained, by referring to objects that already existed, such as cached integers. */
+    /**
+     * Caps a structure's gain at what is retained of its type. A structure can seem to gain more than is retained, by
+     * referring to objects that already existed, such as cached integers.
+     */
     Size capped(String type, Size gained) {
         Size all = retained.get(type);
         return new Size(Math.min(gained.objects(), all.objects()), Math.min(gained.bytes(), all.bytes()));

@@ -56,7 +56,7 @@ record InheritedOptions(List<String> options) {
                 options.stream().map(InheritedOptions::name).distinct().collect(Collectors.joining(" ")));
     }
 
-    /** Without the value, which may be a path of this machine or a password: reports are shared. */
+    /** An option's name without its value, which may be a local path or a password, because reports are shared. */
     private static String name(String option) {
         return option.startsWith(AGENT) ? AGENT + agentFile(option) : option.replaceFirst("(?s)(=|(?<=/a):).*", "");
     }

@@ -21,7 +21,7 @@ public final class WaitLimits {
 
     private WaitLimits() {}
 
-    /** Whether the metric counts waits, and the threads that do the work wait more than chance can explain. */
+    /** Whether the metric counts waits, and the threads that do the work wait more than noise can explain. */
     public static boolean grewRepeatably(MetricId metric, Recorded before, Cost cost) {
         if (!metric.type().isWaiting()) {
             return false;

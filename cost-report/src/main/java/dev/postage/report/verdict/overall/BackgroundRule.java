@@ -49,7 +49,7 @@ public final class BackgroundRule {
      */
     public static Set<MethodKey> suspects(MethodWorkload work, boolean strict) {
         DoublingRule rule = new DoublingRule(work);
-        return work.after().keySet().stream()
+        return work.comparedAfter().keySet().stream()
                 .filter(method -> rule.doubled(method).stream()
                         .map(metric -> new Doubled(work.diff(method), metric, strict))
                         .anyMatch(RULE::appliesTo))

@@ -37,8 +37,8 @@ public record BackgroundSuspects(Set<MethodKey> open, Set<MethodKey> repeated, b
 
     /** The first run's costs with the methods that fail. One that only other tests have run is not compared. */
     public MethodWorkload applyTo(MethodWorkload first) {
-        Map<MethodKey, MethodCost> before = new HashMap<>(first.before());
-        Map<MethodKey, MethodCost> after = new HashMap<>(first.after());
+        Map<MethodKey, MethodCost> before = new HashMap<>(first.comparedBefore());
+        Map<MethodKey, MethodCost> after = new HashMap<>(first.comparedAfter());
         Set<MethodKey> failing = new HashSet<>(repeated);
         if (sameTests) {
             failing.addAll(open);
@@ -46,7 +46,7 @@ public record BackgroundSuspects(Set<MethodKey> open, Set<MethodKey> repeated, b
             before.keySet().removeAll(open);
             after.keySet().removeAll(open);
         }
-        return new MethodWorkload(first.name(), before, after, first.all(), Map.of(), failing);
+        return new MethodWorkload(first.name(), before, after, first.totalAfter(), Map.of(), failing);
     }
 
     private static Set<MethodKey> filter(Set<MethodKey> methods, Predicate<MethodKey> kept) {

@@ -28,8 +28,8 @@ public record ComparedWork(MethodWorkload work, MethodKey method) {
      * more often than the old ones, as long as those make calls of a similar size.
      */
     public boolean isTooSmall() {
-        return work.allBefore().containsKey(method)
-                && work.all().containsKey(method)
+        return work.totalBefore().containsKey(method)
+                && work.totalAfter().containsKey(method)
                 && !(coversBase() && (isMostOf(work.after(method), today()) || hasCallsOfSimilarSize()));
     }
 
@@ -41,14 +41,14 @@ public record ComparedWork(MethodWorkload work, MethodKey method) {
         if (coversBase()) {
             return false;
         }
-        MetricDiff all = instructions(work.allBefore().get(method), today());
+        MetricDiff all = instructions(work.totalBefore().get(method), today());
         double added = all.addedPerCall();
         return added > Math.max(MAX_ADDED_PER_CALL, all.meanBefore() * MAX_GROWTH_PERCENT / 100)
                 && added * all.commonCalls() > MAX_ADDED;
     }
 
     private boolean coversBase() {
-        return isMostOf(work.before(method), work.allBefore().getOrDefault(method, MethodCost.NONE));
+        return isMostOf(work.before(method), work.totalBefore().getOrDefault(method, MethodCost.NONE));
     }
 
     private boolean hasCallsOfSimilarSize() {
@@ -58,7 +58,7 @@ public record ComparedWork(MethodWorkload work, MethodKey method) {
     }
 
     private MethodCost today() {
-        return work.all().getOrDefault(method, MethodCost.NONE);
+        return work.totalAfter().getOrDefault(method, MethodCost.NONE);
     }
 
     private static MetricDiff instructions(MethodCost one, MethodCost other) {

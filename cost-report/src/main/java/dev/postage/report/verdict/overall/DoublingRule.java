@@ -98,8 +98,8 @@ public final class DoublingRule {
 
     public DoublingRule(MethodWorkload work) {
         this.work = work;
-        this.callees = work.before().keySet().stream().collect(Collectors.groupingBy(MethodCost::calledAs));
-        for (MethodKey caller : work.before().keySet()) {
+        this.callees = work.comparedBefore().keySet().stream().collect(Collectors.groupingBy(MethodCost::calledAs));
+        for (MethodKey caller : work.comparedBefore().keySet()) {
             work.after(caller)
                     .callees()
                     .forEach(name -> callers.computeIfAbsent(name, _ -> new ArrayList<>())
@@ -204,7 +204,7 @@ public final class DoublingRule {
     private boolean isUpstream(MethodKey method, MetricId metric) {
         long cost = work.after(method).total().instructions();
         return SourceNames.isAnonymous(method.className())
-                && work.before().keySet().stream()
+                && work.comparedBefore().keySet().stream()
                         .filter(other -> work.after(other).total().instructions() < cost)
                         .anyMatch(other -> isMostOf(growth(other, metric), growth(method, metric))
                                 && isMostOf(growth(method, metric), growth(other, metric))

@@ -90,8 +90,9 @@ public final class ScenarioNotices {
     }
 
     /**
-     * A consumer without a row can grow a lot within the noise of its library's threads. But the instructions of its own methods
-     * do not vary, and they change with its code.
+     * The growth in the program's own methods, if there is any. A consumer without a row can grow a lot within the
+     * noise of its library's threads. But the instructions of its own methods do not vary, and they change with its
+     * code.
      */
     private Optional<LargeGrowth> ownCode() {
         long messages = cost.figures().messages();
@@ -118,7 +119,10 @@ public final class ScenarioNotices {
                         growth.before().instructions(), growth.more().instructions(), messages));
     }
 
-    /** More instructions of its own may replace an expensive call. Without lines, only the whole row can show that. */
+    /**
+     * Whether a method has grown, including its callees. More instructions of its own may replace an expensive call.
+     * Without lines, only the whole row can show that.
+     */
     private boolean grewWithCallees(MethodKey method) {
         InclusiveGrowth lines = new InclusiveGrowth(
                 before.breakdown().lines(), cost.lines().lines(), cost.figures().messages());
@@ -152,7 +156,7 @@ public final class ScenarioNotices {
                         || LargeGrowth.exceeds(LimitProfile.NOTICE, measure.id(), most, least));
     }
 
-    /** Whether it breaks a limit, or the user has said how much it may grow. */
+    /** Whether a measure breaks a limit, or the user has said how much it may grow. */
     private boolean isLeftToLimit(Measure measure) {
         return judged.checks().stream()
                 .filter(check -> check.limit().measure().equals(measure))

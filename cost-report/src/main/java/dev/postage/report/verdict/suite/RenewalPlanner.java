@@ -129,7 +129,10 @@ public final class RenewalPlanner {
         return movedByResource || isOutdated(test) ? Action.REWRITE : Action.KEEP;
     }
 
-    /** A single query counts in any run, so one that has gone must not be able to come back unnoticed. */
+    /**
+     * Whether a row's number of operations has changed. A single query counts in any run, so one that has gone must not
+     * be able to come back unnoticed.
+     */
     private boolean hasOtherOperations(TestCost test) {
         Counts growth = entriesOf(test).map(SavedSuite.Entry::own).reduce(test.ownInAllRuns(), Counts::minus);
         return test.row().kind() != RowKind.JOB

@@ -78,7 +78,10 @@ public final class SnapshotDifference {
         }
     }
 
-    /** The row of a handler appears only once there is a second one, but then has all its requests. */
+    /**
+     * Whether a new row may include requests from before the earlier snapshot. The row of a handler appears only once
+     * there is a second one, but then has all its requests.
+     */
     private boolean mayHaveRunEarlier(PointCounts test) {
         return HandlerRow.is(test.sourceName())
                 && earlier.points().stream()

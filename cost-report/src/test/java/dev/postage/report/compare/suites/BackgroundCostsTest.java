@@ -60,9 +60,9 @@ final class BackgroundCostsTest {
 
         MethodWorkload work = costs.workload(List.of(), SavedMethodCosts.of(Map.of()), now);
 
-        assertThat(work.all()).containsOnlyKeys(POLL);
-        assertThat(work.all().get(POLL).total().instructions()).isEqualTo(130);
-        assertThat(work.all().get(POLL).calls()).isEqualTo(2);
+        assertThat(work.totalAfter()).containsOnlyKeys(POLL);
+        assertThat(work.totalAfter().get(POLL).total().instructions()).isEqualTo(130);
+        assertThat(work.totalAfter().get(POLL).calls()).isEqualTo(2);
     }
 
     @Test
@@ -70,7 +70,7 @@ final class BackgroundCostsTest {
         MethodWorkload work =
                 costs.workload(List.of(), SavedMethodCosts.of(Map.of()), Map.of("", suite(ran("sweep", 100))));
 
-        assertThat(work.after()).isEmpty();
+        assertThat(work.comparedAfter()).isEmpty();
         assertThat(costs.compared(onOtherThreads(SWEEP), work)).isEmpty();
     }
 

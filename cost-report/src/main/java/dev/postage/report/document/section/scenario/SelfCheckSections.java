@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
 public final class SelfCheckSections {
     /** How the agent's reason for a class starts if the user excluded it. */
 
-    /** Bytes that the JVM allocates by itself get a note from one in so many counted bytes. */
+    /** Bytes that the JVM allocates by itself get a note once they reach 5 % of the counted bytes. */
     private static final int NOTABLE_FRACTION = 20;
 
     private SelfCheckSections() {}
@@ -77,7 +77,10 @@ public final class SelfCheckSections {
         return report.measured().stream().allMatch(measured -> failure(measured).isEmpty());
     }
 
-    /** A run with too many or too few deliveries has failed, so only the classes and the bytes are left to check. */
+    /**
+     * Why the self-check failed, if it did. A run with too many or too few deliveries has failed, so only the classes
+     * and the bytes are left to check.
+     */
     private static Optional<String> failure(Measured measured) {
         if (!measured.coverage().failed().isEmpty() && !hasCompleteSteadyCost(measured)) {
             return Optional.of("some classes could not be counted");
@@ -87,7 +90,9 @@ public final class SelfCheckSections {
                 : Optional.empty();
     }
 
-    /** A result that is not exact lists no obstacles, so it does not tell. */
+    /**
+     * Whether the steady cost is known to be complete. That is unknown for an inexact result, which lists no obstacles.
+     */
     private static boolean hasCompleteSteadyCost(Measured measured) {
         return measured.verdict() != Judgement.Word.NOT_EXACT
                 && measured.judgement().obstacles().stream()
