@@ -15,6 +15,7 @@ import java.util.Map;
  * Continues the command in a second JVM, if this one is too old for Postage. The second JVM learns this one's home, and
  * measures programs on it.
  */
+@SuppressWarnings("JdkObsolete") // Java 8 takes the charset of a URL only by name
 final class Relaunch {
     /** The command line reads this system property as the user's JDK. */
     private static final String USER_JDK = "postage.user.java.home";

@@ -151,6 +151,4 @@ class AsciiLocaleIT {
         command.addAll(List.of(words));
         return postage.run(0, environment, command);
     }
-
-    /** The folder of a JDK of that release; the test is skipped where there is none. */
 }

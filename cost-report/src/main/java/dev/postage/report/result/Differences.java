@@ -30,7 +30,7 @@ public record Differences(
         jars = List.copyOf(jars);
         notes = List.copyOf(notes);
         findings = findings.stream()
-                .sorted(Comparator.comparing(Differences::rank))
+                .sorted(Comparator.comparingInt(Differences::rank))
                 .toList();
         benchmarksOverBudget = List.copyOf(benchmarksOverBudget);
     }

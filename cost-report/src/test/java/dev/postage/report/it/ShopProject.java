@@ -196,7 +196,7 @@ record ShopProject(Path folder) {
         TestConsole console = new TestConsole(folder.resolve("shop").resolve(place), variables);
         SharedClassCache classes = classesIn(cache);
         classes.seed();
-        int exitCode = CommandLineRun.of(folder, Map.of(), unused -> console.execute(command))
+        int exitCode = CommandLineRun.of(folder, Map.of(), _ -> console.execute(command))
                 .exitCode();
         classes.publish();
         return new CommandLineRun(exitCode, console.out(), console.err());

@@ -101,7 +101,7 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
     /** The variables that the file refers to in place of possible secrets. */
     public List<String> variables() {
         SecretVariables settings = new SecretVariables(plan.program(), plan.sizes());
-        var unused = load(settings);
+        var _ = load(settings);
         return settings.names();
     }
 

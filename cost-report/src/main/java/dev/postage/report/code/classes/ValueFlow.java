@@ -110,18 +110,20 @@ public final class ValueFlow extends SourceInterpreter {
 
     /** The branches of an {@code if}, or the cases of a {@code switch}; none for other instructions. */
     List<List<AbstractInsnNode>> branchesOf(AbstractInsnNode each) {
-        if (each instanceof TableSwitchInsnNode table) {
-            return cases(table.labels, table.dflt);
-        } else if (each instanceof LookupSwitchInsnNode lookup) {
-            return cases(lookup.labels, lookup.dflt);
-        } else if (each instanceof JumpInsnNode jump && !jumpsBack(jump)) {
-            int target = indexOf(jump.label);
-            AbstractInsnNode last = jump.label.getPrevious();
-            boolean returns = last.getOpcode() >= IRETURN && last.getOpcode() <= RETURN;
-            int end = last instanceof JumpInsnNode skip ? Math.max(target, indexOf(skip.label)) : target;
-            return List.of(code.subList(indexOf(jump), target), code.subList(target, returns ? code.size() : end));
-        }
-        return List.of();
+        return switch (each) {
+            case TableSwitchInsnNode table -> cases(table.labels, table.dflt);
+            case LookupSwitchInsnNode lookup -> cases(lookup.labels, lookup.dflt);
+            case JumpInsnNode jump when !jumpsBack(jump) -> thenAndElse(jump);
+            default -> List.of();
+        };
+    }
+
+    private List<List<AbstractInsnNode>> thenAndElse(JumpInsnNode jump) {
+        int target = indexOf(jump.label);
+        AbstractInsnNode last = jump.label.getPrevious();
+        boolean returns = last.getOpcode() >= IRETURN && last.getOpcode() <= RETURN;
+        int end = last instanceof JumpInsnNode skip ? Math.max(target, indexOf(skip.label)) : target;
+        return List.of(code.subList(indexOf(jump), target), code.subList(target, returns ? code.size() : end));
     }
 
     private List<List<AbstractInsnNode>> cases(List<LabelNode> labels, LabelNode otherwise) {

@@ -140,12 +140,12 @@ public final class CodeSources {
                 .flatMap(url -> file(jar, url).stream());
     }
 
+    @SuppressWarnings("deprecation") // like the JVM, and unlike URI, URL accepts "file:lib.jar" and unescaped brackets
     private static Optional<Path> file(Path jar, String url) {
         try {
             // the JVM resolves the manifest's paths against the target of a link
             URL base =
                     (Files.isSymbolicLink(jar) ? jar.toRealPath() : jar).toUri().toURL();
-            // like the JVM, and unlike URI, URL accepts "file:lib.jar" and unescaped brackets
             URL target = new URL(base, url);
             String host = target.getHost().isEmpty() ? "" : "//" + target.getHost();
             String path = URLDecoder.decode(target.getPath().replace("+", "%2B"), StandardCharsets.UTF_8);

@@ -43,8 +43,8 @@ final class HostileNamesTest {
 
     @Test
     void eachCharacterAloneStaysAName() throws Exception {
-        for (char character : CHARACTERS.toCharArray()) {
-            assertStaysAName(String.valueOf(character));
+        for (int i = 0; i < CHARACTERS.length(); i++) {
+            assertStaysAName(CHARACTERS.substring(i, i + 1));
         }
     }
 

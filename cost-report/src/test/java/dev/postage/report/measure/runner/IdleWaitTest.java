@@ -122,7 +122,7 @@ final class IdleWaitTest {
 
     private IdleWait start(ServiceCounts.Kind kind, LongFunction<Answer> script) throws Exception {
         Path counts = folder.resolve("counts");
-        var unused = agent.scheduleWithFixedDelay(() -> answer(counts, kind, script), 0, 5, TimeUnit.MILLISECONDS);
+        var _ = agent.scheduleWithFixedDelay(() -> answer(counts, kind, script), 0, 5, TimeUnit.MILLISECONDS);
         SortedMap<String, String> environment = new TreeMap<>(Map.of("PATH", System.getenv("PATH")));
         RunningService service = new RunningService(
                 new Command(List.of("/bin/sh", "-c", "exec sleep 600"), environment, folder),

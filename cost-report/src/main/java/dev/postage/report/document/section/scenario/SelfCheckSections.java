@@ -36,8 +36,6 @@ import java.util.stream.Collectors;
  * the objects that the JVM creates internally, such as stack traces.
  */
 public final class SelfCheckSections {
-    /** How the agent's reason for a class starts if the user excluded it. */
-
     /** Bytes that the JVM allocates by itself get a note once they reach 5 % of the counted bytes. */
     private static final int NOTABLE_FRACTION = 20;
 
