@@ -144,7 +144,7 @@ public final class OutputFile {
         if (OutputTarget.of(file) instanceof OutputTarget.File replaced) {
             requireFolder(file, replaced.path().getParent());
         } else if (!Files.isWritable(file)) {
-            throw new IOException(file + " is not open for writing. Check the redirection, or give a file name");
+            throw OutputTarget.notOpen(file);
         }
     }
 

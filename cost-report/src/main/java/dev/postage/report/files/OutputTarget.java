@@ -5,6 +5,7 @@ import java.nio.file.FileSystemLoopException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.regex.Pattern;
 
 /** What an output path refers to: a file that can be replaced, or a stream that can only be written to. */
@@ -28,7 +29,7 @@ sealed interface OutputTarget {
     /**
      * Follows symbolic links, even dangling ones.
      *
-     * @throws IOException if a link cannot be read or links form a loop
+     * @throws IOException if a link cannot be read, if links form a loop, or if a descriptor is only open for reading
      */
     static OutputTarget of(Path name) throws IOException {
         Path path = name.toAbsolutePath();
@@ -42,7 +43,18 @@ sealed interface OutputTarget {
             }
             path = path.resolveSibling(Files.readSymbolicLink(path));
         }
+        // Linux would open such a descriptor's file again for writing, and it may be one of the JDK's own
+        if (Files.isSymbolicLink(path)
+                && !Files.getPosixFilePermissions(path, LinkOption.NOFOLLOW_LINKS)
+                        .contains(PosixFilePermission.OWNER_WRITE)) {
+            throw notOpen(name);
+        }
         return new Stream();
+    }
+
+    /** The error for a stream that cannot be written to. */
+    static IOException notOpen(Path name) {
+        return new IOException(name + " is not open for writing. Check the redirection, or give a file name");
     }
 
     private static boolean isDescriptor(Path path) throws IOException {

@@ -152,6 +152,20 @@ class OutputFileTest {
         assertThat(log).hasContent("first, second");
     }
 
+    /** Without a redirection, descriptor 3 is the JDK's own file of classes. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void neverWritesToADescriptorThatIsOpenForReading() throws IOException {
+        Path input = Files.writeString(folder.resolve("input"), "kept");
+        try (var _ = Files.newInputStream(input)) {
+            Path descriptor = descriptor(input);
+            assertThatThrownBy(() -> OutputFile.require(descriptor)).hasMessageContaining("is not open for writing");
+            assertThatThrownBy(() -> OutputFile.write(descriptor, "more"))
+                    .hasMessageContaining("is not open for writing");
+        }
+        assertThat(input).hasContent("kept");
+    }
+
     private static Path descriptor(Path file) throws IOException {
         try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
             for (Path descriptor : open.toList()) {
