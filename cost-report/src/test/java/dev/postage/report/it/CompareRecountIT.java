@@ -7,6 +7,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code postage compare} settles growth outside the changed code by counting both commits again. */
 @Tag("ci")
@@ -45,6 +47,7 @@ final class CompareRecountIT {
                     boolean first = new java.io.File("store/index").mkdirs();
                     int rounds = Stock.rounds();
                     Stock.count(pending && first ? rounds : 0);
+                    %s
                 }
             }
             """;
@@ -64,13 +67,20 @@ final class CompareRecountIT {
         assertThat(found.details()).containsSubsequence("when it ran again:", "StockTest.counts");
     }
 
-    @Test
-    void aChangedValueFailsInASecondRunThatStartsWithoutTheFilesOfTheFirst() throws Exception {
+    /** If the branch has changed its tests too, the runs are those of the old tests on the new code. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aChangedValueFailsInASecondRunThatStartsWithoutTheFilesOfTheFirst(boolean editsTheTest) throws Exception {
         ShopProject shop = new ShopProject(folder);
         shop.build(/* maven= */ true, "");
         shop.write("pending.txt", "one order");
-        shop.write("src/test/java/stock/StockTest.java", NEEDS_FRESH_FILES);
-        new TwoCommits(Map.of("src/main/java/stock/Stock.java", STOCK.formatted(9_000))).commitAndEdit(shop);
+        String test = NEEDS_FRESH_FILES.formatted(editsTheTest ? "[[|org.junit.Assert.assertTrue(rounds > 0);]]" : "");
+        new TwoCommits(Map.of(
+                        "src/main/java/stock/Stock.java",
+                        STOCK.formatted(9_000),
+                        "src/test/java/stock/StockTest.java",
+                        test))
+                .commitAndEdit(shop);
 
         assertThat(shop.compareIn(".").ends(3).out())
                 .contains("Stock.rounds(Stock.java:4) has changed, and 1 test that may depend on it")

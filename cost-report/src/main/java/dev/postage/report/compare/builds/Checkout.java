@@ -181,6 +181,7 @@ public final class Checkout implements Builds {
                         .map(root::relativize)
                         .toList())
                 .make(root, folders.aside(other), folders.aside(mix));
+        folders.mixed(mix, commit, other, path -> tests.stream().anyMatch(path::startsWith));
         return mix;
     }
 

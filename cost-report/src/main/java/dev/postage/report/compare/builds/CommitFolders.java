@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Moves the files of commits in and out of one folder, so that not even its name differs between them. The others wait
@@ -26,9 +27,12 @@ final class CommitFolders {
     private final Path scratch;
     private final Steps steps;
     private final List<Commit> commits = new ArrayList<>();
-    private final Map<Commit, List<Path>> sources = new HashMap<>();
+    private final Map<Commit, List<Sources>> sources = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
     private Optional<Commit> current = Optional.empty();
+
+    /** The files that were checked out from a commit, by their paths in the folder. */
+    private record Sources(Commit origin, List<Path> paths) {}
 
     CommitFolders(WorkingCopy repository, Path root, Path scratch, Steps steps) {
         this.repository = repository;
@@ -53,7 +57,7 @@ final class CommitFolders {
             commits.add(commit);
             Files.createDirectories(root.getParent());
             repository.checkOut(commit.hash(), root);
-            sources.put(commit, Leftovers.pathsIn(root));
+            sources.put(commit, List.of(new Sources(commit, Leftovers.pathsIn(root))));
             repository.missingFiles().ifPresent(advice -> advice.lines().forEach(notes::add));
         }
         return true;
@@ -70,16 +74,40 @@ final class CommitFolders {
         return scratch.resolve("side-" + commits.indexOf(commit));
     }
 
+    /**
+     * Records where the files of a mix come from, once it has been put aside.
+     *
+     * @param ofTests whether a path belongs to the tests
+     */
+    void mixed(Commit mix, Commit mainCode, Commit tests, Predicate<Path> ofTests) {
+        sources.put(mix, List.of(sourcesIn(mix, mainCode, ofTests.negate()), sourcesIn(mix, tests, ofTests)));
+    }
+
+    private Sources sourcesIn(Commit mix, Commit origin, Predicate<Path> taken) {
+        Path folder = aside(mix);
+        List<Path> paths = sources.getOrDefault(origin, List.of()).stream()
+                .flatMap(each -> each.paths().stream())
+                .filter(taken)
+                .filter(path -> Files.exists(folder.resolve(root.relativize(path)), LinkOption.NOFOLLOW_LINKS))
+                .toList();
+        return new Sources(origin, paths);
+    }
+
     /** Checks those files of the current commit out again that are gone. */
     void restoreSources() throws LaunchException, IOException, InterruptedException {
-        Commit commit = current.orElseThrow();
-        List<Path> missing = sources.getOrDefault(commit, List.of()).stream()
+        for (Sources each : sources.getOrDefault(current.orElseThrow(), List.of())) {
+            restore(each);
+        }
+    }
+
+    private void restore(Sources files) throws LaunchException, IOException, InterruptedException {
+        List<Path> missing = files.paths().stream()
                 .filter(path -> Files.notExists(path, LinkOption.NOFOLLOW_LINKS))
                 .toList();
         if (missing.isEmpty()) {
             return;
         }
-        try (Cleanup.Held<Path> fresh = repository.checkOut(commit.hash(), scratch.resolve("fresh"))) {
+        try (Cleanup.Held<Path> fresh = repository.checkOut(files.origin().hash(), scratch.resolve("fresh"))) {
             for (Path path : missing) {
                 FileTree.copyEntry(fresh.value().resolve(root.relativize(path)), path, LinkOption.NOFOLLOW_LINKS);
             }
