@@ -1,5 +1,6 @@
 package dev.postage.report.document;
 
+import dev.postage.report.result.Note;
 import dev.postage.report.result.QueryFinding;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.verdict.Waiver;
@@ -23,6 +24,15 @@ final class LegacySentences {
                         "waiverReason",
                         DocumentMapper.JSON.valueToTree(
                                 reasonOf(check.path("waiver").asString(""))));
+            }
+        }
+        for (JsonNode method : root.findValues("changedMethods")) {
+            for (JsonNode parent : method.findParents("changed")) {
+                if (parent instanceof ObjectNode line
+                        && line.has("runs")
+                        && line.path("description").asString("").startsWith("prints to System.")) {
+                    line.put("prints", true);
+                }
             }
         }
         for (JsonNode parent : root.findParents("reason")) {
@@ -49,6 +59,17 @@ final class LegacySentences {
             }
         }
         return Waiver.RETIRED;
+    }
+
+    /** The topic of a note that has only its text. */
+    static Note.Topic topicOf(String text) {
+        if (text.equals("No source file or resource of the main code has changed.")) {
+            return Note.Topic.SAME_MAIN_CODE;
+        }
+        if (text.contains(" did not run. To count them too")) {
+            return Note.Topic.TESTS_NOT_RUN;
+        }
+        return text.startsWith("Postage builds a copy without") ? Note.Topic.BUILD_DIFFERENCES : Note.Topic.OTHER;
     }
 
     /** The callee was only named in the description of its line. */

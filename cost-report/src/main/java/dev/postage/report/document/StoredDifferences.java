@@ -60,7 +60,7 @@ public record StoredDifferences(
     Differences decoded() {
         List<Note> typed = new ArrayList<>();
         for (int i = 0; i < notes.size(); i++) {
-            Note.Topic topic = i < noteTopics.size() ? noteTopics.get(i) : Note.Topic.OTHER;
+            Note.Topic topic = i < noteTopics.size() ? noteTopics.get(i) : LegacySentences.topicOf(notes.get(i));
             typed.add(new Note(topic, notes.get(i), background.contains(notes.get(i))));
         }
         List<Finding> findings = new ArrayList<>(hotMethods);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.result.ChangedMethod;
 import dev.postage.report.result.Differences;
 import dev.postage.report.result.Note;
 import dev.postage.report.runs.Coverage;
@@ -39,6 +40,35 @@ final class LegacySentencesTest {
                 .isEqualTo(check.waiver().orElseThrow().sentence());
         assertThat(read(json, LimitCheck.class)).isEqualTo(check);
         assertThat(read(json.without("waiverReason"), LimitCheck.class)).isEqualTo(check);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            No source file or resource of the main code has changed.                               | SAME_MAIN_CODE
+            Failsafe's tests did not run. To count them too, end the command with: -- verify       | TESTS_NOT_RUN
+            Postage builds a copy without build output and the files that Git ignores.             | BUILD_DIFFERENCES
+            """)
+    void anOldNoteGetsItsTopicFromItsWords(String text, Note.Topic topic) {
+        List<Note> notes = List.of(new Note(topic, text, true));
+        ObjectNode json =
+                tree(StoredDifferences.of(new Differences(List.of(), notes, List.of(), List.of(), Optional.empty())));
+
+        assertThat(read(json.without("noteTopics"), StoredDifferences.class)
+                        .decoded()
+                        .notes())
+                .isEqualTo(notes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"prints to System.out, true", "calls Gson.toJson, false"})
+    void anOldLineThatPrintsIsKnownByItsDescription(String description, boolean prints) {
+        ObjectNode line = tree(new ChangedMethod.Line(7, true, description, false, 1, 20, 0));
+        ObjectNode root = line.objectNode();
+        root.putArray("changedMethods").addObject().putArray("lines").add(line);
+
+        LegacySentences.convert(root);
+
+        assertThat(read(line, ChangedMethod.Line.class).prints()).isEqualTo(prints);
     }
 
     @Test
