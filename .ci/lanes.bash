@@ -52,10 +52,9 @@ lane() {
     cost-report) failsafe cost-report 25 ci '*IT,!*Upgrade*IT,!PeersIT,!Compare*IT' ;;
     compare) failsafe cost-report 25 ci 'Compare*IT' ;;
     compare-sample)
-      sample cost-report 'CompareFirstLookIT#leadsFromTheFirstList*' 'CompareEditedIT#maven*' 'CompareShardsIT#maven*' \
-        'CompareMavenIT#buildsEachSideOnce*' CompareMethodsIT CompareStrictIT CompareRulesIT CompareGapsIT CompareLambdasIT \
-        CompareGeneratedIT 'CompareHotIT#failsOneMore*' 'CompareHotIT#namesTheNewCall*' 'CompareSupportModuleIT#maven*' \
-        'CompareInPlaceIT#aTestThat*' 'CompareQueriesIT#failsANewLoop*' CompareLongTestsIT
+      sample cost-report CompareRulesIT CompareLambdasIT CompareGeneratedIT CompareCausesIT CompareAcceptedIT \
+        'CompareRecountIT#aDeletedTest*' 'CompareHotIT#failsOneMore*' 'CompareHotIT#namesTheNewCall*' CompareStrictIT CompareEditedIT \
+        'CompareShardsIT#maven*' 'CompareQueriesIT#failsANewLoop*' 'CompareFirstLookIT#leadsFromTheFirstList*'
       ;;
     cost-report-sample)
       sample cost-report 'GateIT#halfAPerCent*' SuiteGateIT 'ServiceIT#namesTheLineOfALeak*' WasteIT ScaffoldingIT LogLinesIT \
