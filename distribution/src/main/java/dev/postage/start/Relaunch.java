@@ -1,6 +1,7 @@
 package dev.postage.start;
 
 import java.io.File;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UnsupportedEncodingException;
 import java.lang.management.ManagementFactory;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Continues the command in a second JVM, if this one is too old for Postage. The second JVM learns this one's home, and
@@ -27,6 +30,9 @@ final class Relaunch {
     private static final List<String> TOLERANCE =
             Arrays.asList("-XX:+IgnoreUnrecognizedVMOptions", "-Djava.security.manager=disallow");
 
+    /** A file such as {@code /dev/fd/63}, which a shell passes for {@code <(command)}, alone or as an option's value. */
+    private static final Pattern DESCRIPTOR = Pattern.compile("(--?[\\w-]+=)?/(?:dev|proc/self)/fd/([3-9]|[1-9]\\d+)");
+
     private Relaunch() {}
 
     /** Runs the command on the JDK in this folder, with this process's streams, and returns its exit code. */
@@ -39,7 +45,7 @@ final class Relaunch {
         command.add("-jar");
         command.add(jar.getPath());
         for (String argument : arguments) {
-            command.add(encoded(argument));
+            command.add(encoded(withOwnDescriptor(argument)));
         }
         Process process = new ProcessBuilder(command).inheritIO().start();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process)));
@@ -65,6 +71,25 @@ final class Relaunch {
     /** The JVM splits a variable at any white space, and drops its quotes. */
     private static String plain(String options) {
         return options.replaceAll("[\"']", "").replaceAll("\\s", " ");
+    }
+
+    /**
+     * Only the standard streams are inherited, so in the second JVM any other descriptor would be a different file.
+     * Linux lets it open those of this process.
+     *
+     * @throws FileNotFoundException on a system that does not
+     */
+    private static String withOwnDescriptor(String argument) throws IOException {
+        Matcher descriptor = DESCRIPTOR.matcher(argument);
+        if (!descriptor.matches()) {
+            return argument;
+        }
+        File own = new File("/proc/self/fd");
+        if (!own.isDirectory()) {
+            throw new FileNotFoundException(argument + " cannot be passed on to the JDK " + PostageJdk.RELEASE
+                    + " that Postage runs on. Give a file name instead");
+        }
+        return descriptor.replaceFirst("$1" + own.getCanonicalPath() + "/$2");
     }
 
     /** Without this, the locale could replace letters, and Windows would drop quotes and expand wildcards. */

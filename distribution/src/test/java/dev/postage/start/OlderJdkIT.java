@@ -12,6 +12,9 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,31 +81,64 @@ final class OlderJdkIT {
                 .hasLineCount(1);
     }
 
-    @ParameterizedTest(name = "killed: {0}")
-    @ValueSource(booleans = {false, true})
-    void theSecondJvmEndsWithTheFirst(boolean killed) throws Exception {
-        // The command waits for its input, which another process holds open, so that the first JVM's end does not close
-        // it.
-        List<Process> pipeline = ProcessBuilder.startPipeline(
-                List.of(new ProcessBuilder("cat"), onJava17("amqp", "inspect", "--json", "--hex-lines", "-")));
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void readsAndWritesTheDescriptorsThatAShellOpens() throws Exception {
+        ProcessBuilder command = onJava17("amqp", "inspect", "--json", "--hex-lines");
+        command.command().addAll(0, List.of("bash", "-c", "\"$@\" <(echo 005375a00161)", "bash"));
+        assertThat(printedBy(command, 0)).startsWith("{\"ok\":true,");
+
+        String stored = Path.of("../cost-report/src/test/resources/report/stored.json")
+                .toAbsolutePath()
+                .toString();
+        command = onJava17("report", stored, "--output=/dev/fd/3");
+        command.command().addAll(0, List.of("bash", "-c", "\"$@\" 3>page", "bash"));
+        printedBy(command, 0);
+        assertThat(folder.resolve("page")).content().contains("<html");
+    }
+
+    /** The shell stands for the JVM of a {@code @MessageCost} test. */
+    @ParameterizedTest
+    @ValueSource(strings = {"stop the launcher", "kill the launcher", "kill the shell"})
+    @EnabledOnOs(OS.LINUX)
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    void theSecondJvmEndsWithWhatStartedIt(String action) throws Exception {
+        ProcessBuilder command = onJava17("test-method");
+        command.command().addAll(0, List.of("bash", "-c", "\"$@\"; exit", "bash"));
+        // The command waits for its input, which another process holds open.
+        List<Process> pipeline = ProcessBuilder.startPipeline(List.of(new ProcessBuilder("cat"), command));
         try {
-            pipeline.getFirst().outputWriter().append("005375a00161\n").flush();
-            Process first = pipeline.getLast();
-            assertThat(first.inputReader().readLine()).startsWith("{\"ok\":true,");
-            ProcessHandle second = first.children().findFirst().orElseThrow();
+            Process shell = pipeline.getLast();
+            ProcessHandle second = awaitThread(shell, "tests");
+            ProcessHandle launcher = second.parent().orElseThrow();
 
-            assertThat(
-                            killed
-                                    ? first.toHandle().destroyForcibly()
-                                    : first.toHandle().destroy())
-                    .isTrue();
+            switch (action) {
+                case "stop the launcher" -> launcher.destroy();
+                case "kill the launcher" -> launcher.destroyForcibly();
+                default -> shell.toHandle().destroyForcibly();
+            }
 
-            assertThat(first.waitFor()).isEqualTo(killed ? 137 : 143);
-            assertThat(killed ? second.onExit().get(2, TimeUnit.MINUTES).isAlive() : second.isAlive())
-                    .isFalse();
+            assertThat(shell.waitFor()).isEqualTo(action.startsWith("stop") ? 143 : 137);
+            assertThat(second.onExit().get().isAlive()).isFalse();
         } finally {
             pipeline.forEach(Process::destroyForcibly);
         }
+    }
+
+    /** Waits for a process below this one to have a thread with this name. */
+    private static ProcessHandle awaitThread(Process root, String name) throws Exception {
+        while (root.isAlive()) {
+            for (ProcessHandle process : root.descendants().toList()) {
+                Process search = new ProcessBuilder(
+                                "bash", "-c", "grep -qsx $0 /proc/$1/task/*/comm", name, Long.toString(process.pid()))
+                        .start();
+                if (search.waitFor() == 0) {
+                    return process;
+                }
+            }
+            Thread.sleep(100);
+        }
+        throw new AssertionError(root.inputReader().readAllAsString());
     }
 
     private ProcessBuilder onJava17(String... arguments) throws IOException {

@@ -62,11 +62,9 @@ public final class Main {
 
     /** A launcher that has continued on this JVM passes signals on, but it cannot do so if it is killed. */
     private static void endWithLauncher() {
-        if (System.getProperty(UserJdk.PROPERTY) != null) {
-            ProcessHandle.current().parent().ifPresent(launcher -> {
-                var _ = launcher.onExit().thenRun(() -> System.exit(ExitCode.FAILED.code()));
-            });
-        }
+        UserJdk.launcher().ifPresent(launcher -> {
+            var _ = launcher.onExit().thenRun(() -> System.exit(ExitCode.FAILED.code()));
+        });
     }
 
     private static void await(CountDownLatch written) {

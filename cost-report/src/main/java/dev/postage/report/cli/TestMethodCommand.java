@@ -16,6 +16,7 @@ import dev.postage.report.files.OutputFile;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.UserJdk;
 import dev.postage.report.result.Result;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
@@ -62,7 +63,7 @@ final class TestMethodCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws LaunchException, IOException, InterruptedException {
-        ProcessHandle.current().parent().ifPresent(TestMethodCommand::endWith);
+        UserJdk.launcher().orElse(ProcessHandle.current()).parent().ifPresent(TestMethodCommand::endWith);
         BufferedReader requests = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
         for (var next = TestRequest.read(requests); next.isPresent(); next = TestRequest.read(requests)) {
             TestRequest asked = next.get();

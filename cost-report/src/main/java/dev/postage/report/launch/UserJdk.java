@@ -12,11 +12,18 @@ import java.util.Properties;
  */
 public record UserJdk(Path home) {
     /** The system property in which the launcher passes on its own {@code java.home}. */
-    public static final String PROPERTY = "postage.user.java.home";
+    private static final String PROPERTY = "postage.user.java.home";
 
     /** The user's JDK for this process. */
     public static UserJdk current() {
         return new UserJdk(Path.of(System.getProperty(PROPERTY, System.getProperty("java.home"))));
+    }
+
+    /** The process of the launcher, if it has continued on this JVM because the user's JDK is too old. */
+    public static Optional<ProcessHandle> launcher() {
+        return System.getProperty(PROPERTY) == null
+                ? Optional.empty()
+                : ProcessHandle.current().parent();
     }
 
     /**

@@ -25,7 +25,7 @@ public final class JvmOptions {
             names = "--java",
             paramLabel = "HOME",
             description =
-                    "The JDK that runs the measured program. Default: JAVA_HOME, otherwise the JDK that runs Postage.")
+                    "The JDK that runs the measured program. Default: JAVA_HOME, otherwise the JDK that starts Postage.")
     private Optional<Path> java = Optional.empty();
 
     @Option(
