@@ -79,11 +79,11 @@ runs:
       shell: bash
       env:
         CHECKOUT: ${{ github.action_path }}
-        POSTAGE_JAVA_HOME: ${{ env.POSTAGE_JAVA_HOME || steps.jdk.outputs.path }}
+        JDK: ${{ steps.jdk.outputs.path }}
       run: |
         # the action's ref can be a tag that moves, or empty
         sources=$(cd "$CHECKOUT" && find pom.xml .mvn ./*/pom.xml ./*/src -type f -exec cksum {} + | LC_ALL=C sort)
-        sum=$({ echo "$sources"; cat "${POSTAGE_JAVA_HOME:-${JAVA_HOME:-}}/release" 2>/dev/null || true; } | cksum)
+        sum=$({ echo "$sources"; cat "${POSTAGE_JAVA_HOME:-${JDK:-${JAVA_HOME:-}}}/release" 2>/dev/null || true; } | cksum)
         printf 'archive=%s\nkey=%s\n' "$RUNNER_TEMP/postage-jars-${sum%% *}.tar" "postage-jars-$RUNNER_OS-${sum%% *}" >>"$GITHUB_OUTPUT"
     - name: Restore Postage's jars
       continue-on-error: true
@@ -97,10 +97,11 @@ runs:
       shell: bash
       env:
         CHECKOUT: ${{ github.action_path }}
-        POSTAGE_JAVA_HOME: ${{ env.POSTAGE_JAVA_HOME || steps.jdk.outputs.path }}
+        JDK: ${{ steps.jdk.outputs.path }}
         ARCHIVE: ${{ steps.jars.outputs.archive }}
         IN_PLACE: ${{ inputs.in-place }}
       run: |
+        export POSTAGE_JAVA_HOME=${POSTAGE_JAVA_HOME:-${JDK:-}}
         # -m makes the jars newer than the sources, or the script would build them again
         [ ! -f "${ARCHIVE:-}" ] || (cd "$CHECKOUT" && tar -xmf -) <"$ARCHIVE" || rm -f "$CHECKOUT/distribution/target/postage.jar"
         if ! "$CHECKOUT/postage" --version; then
@@ -179,7 +180,7 @@ runs:
       working-directory: ${{ inputs.working-directory }}
       # Every variable here and in the script is local or has Postage's prefix, or it would replace one of the user's in the build.
       env:
-        POSTAGE_JAVA_HOME: ${{ env.POSTAGE_JAVA_HOME || steps.jdk.outputs.path }}
+        POSTAGE_ACTION_JDK: ${{ steps.jdk.outputs.path }}
         POSTAGE_ACTION_CHECKOUT: ${{ github.action_path }}
         POSTAGE_ACTION_RUN: ${{ inputs.run }}
         POSTAGE_ACTION_IN_PLACE: ${{ inputs.in-place }}
@@ -190,6 +191,8 @@ runs:
         POSTAGE_ACTION_NAME: ${{ inputs.name }}
       run: |
         [ -z "${POSTAGE_ACTION_CACHE:-}" ] || export POSTAGE_CACHE=$POSTAGE_ACTION_CACHE
+        # the build's own cost tests and plugins need it too
+        [ -z "${POSTAGE_ACTION_JDK:-}" ] || export POSTAGE_JAVA_HOME=${POSTAGE_JAVA_HOME:-$POSTAGE_ACTION_JDK}
         # the project's build must not see these, or they could become part of a cache key
         export -n "${!POSTAGE_ACTION_@}"
         postage_results=$RUNNER_TEMP/$POSTAGE_ACTION_NAME

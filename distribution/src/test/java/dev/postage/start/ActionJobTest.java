@@ -99,7 +99,7 @@ final class ActionJobTest {
 
     @ParameterizedTest
     @CsvSource({"'', ''", "2/8, ''", "'', true"})
-    void theBuildGetsExactlyTheJobsVariables(String shard, String broken) throws Exception {
+    void theBuildGetsTheJobsVariablesAndPostagesJdk(String shard, String broken) throws Exception {
         script("postage", "#!/bin/sh\nexec env >seen");
         script("gradle", "#!/bin/sh\nexec env >seen");
         context.putAll(Map.of("inputs.in-place", "true", "inputs.shard", shard, "steps.build.outputs.broken", broken));
@@ -111,12 +111,14 @@ final class ActionJobTest {
                 .filter(word -> !word.matches("(?i)postage_.*|IFS|LC_ALL"))
                 .forEach(word -> variables.putIfAbsent(word, "users-own"));
         variables.put("GITHUB_STEP_SUMMARY", "summary.md");
+        context.put("steps.jdk.outputs.path", "/own/jdk");
 
         run(step("Measure"));
 
         List<String> seen = new ArrayList<>(Files.readAllLines(folder.resolve("seen")));
         seen.removeIf(setByEveryShell -> setByEveryShell.matches("(PWD|SHLVL|_)=.*"));
-        List<String> expected = new ArrayList<>();
+        // the build's own cost tests and plugins start Postage too
+        List<String> expected = new ArrayList<>(List.of("POSTAGE_JAVA_HOME=/own/jdk"));
         variables.forEach((name, value) -> expected.add(name + "=" + value));
         assertThat(seen).hasSameElementsAs(expected);
     }

@@ -93,7 +93,8 @@ final class OlderJdkIT {
                 .toString();
         command = onJava17("report", stored, "--output=/dev/fd/3");
         command.command().addAll(0, List.of("bash", "-c", "\"$@\" 3>page", "bash"));
-        printedBy(command, 0);
+        // the exit code is that of the stored result
+        printedBy(command, 1);
         assertThat(folder.resolve("page")).content().contains("<html");
     }
 

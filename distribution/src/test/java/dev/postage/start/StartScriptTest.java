@@ -99,7 +99,7 @@ final class StartScriptTest {
     void buildsOnceThenOnlyAfterAChange() throws Exception {
         assertThat(run(3, Map.of())).isEqualTo("Building Postage, which takes a minute the first time.\n");
         String build =
-                "mvn -q -B -DskipTests -Dmaven.test.skip=true -Denforcer.skip package -pl distribution,fixtures -am";
+                "mvn -q -B -DskipTests -Dmaven.test.skip=true -Denforcer.skipRules=requireMavenVersion package -pl distribution,fixtures -am";
         String java = "java argument in " + folder;
         assertThat(calls()).containsExactly(build, java);
         assertThat(run(3, Map.of())).isEmpty();
@@ -193,7 +193,6 @@ final class StartScriptTest {
     @Test
     void saysWhereNoJavaWasFound() throws Exception {
         assertThat(run(1, Map.of("JAVA_HOME", root.toString())))
-                .endsWith("postage: cannot find " + root
-                        + "/bin/java. Install Java 17 or newer, or point JAVA_HOME to it\n");
+                .endsWith("postage: cannot find " + root + "/bin/java. Install a JDK, or point JAVA_HOME to it\n");
     }
 }
