@@ -37,7 +37,8 @@ class LibrariesTest {
         Stream<ClassPattern> annotations = Stream.of(library.listenerAnnotations(), library.testAnnotations())
                 .flatMap(List::stream)
                 .map(descriptor -> descriptor.substring(1, descriptor.length() - 1))
-                .filter(name -> !name.equals(MESSAGE_COST))
+                // this project does not use jqwik, because of its usage terms
+                .filter(name -> !name.equals(MESSAGE_COST) && !name.startsWith("net/jqwik/"))
                 .map(ClassPattern::new);
         Stream<ClassPattern> others = Stream.of(
                         library.timerClasses(),
