@@ -22,7 +22,7 @@ class JarContentIT {
         assertThat(names(PostageJar.BUILT))
                 .filteredOn(name -> !name.startsWith(INSIDE))
                 .isNotEmpty()
-                .allMatch(name -> name.matches("dev/postage/(agent|jmh|start)/.*|java/lang/Postage\\w+\\.class"
+                .allMatch(name -> name.matches("dev/postage/(agent|jmh|timing|start)/.*|java/lang/Postage\\w+\\.class"
                         + "|META-INF/(MANIFEST\\.MF|LICENSE|NOTICE|licenses/ASM|jpms\\.args)"));
     }
 
