@@ -245,6 +245,10 @@
             <configuration>
               <!-- they run in the measured JVM, and the prices are fitted on JDK 17 -->
               <release>17</release>
+              <compilerArgs combine.children="append">
+                <!-- the other execution compiles the package-info of the packages that both share -->
+                <arg>-implicit:none</arg>
+              </compilerArgs>
               <includes>
                 <include>**/workload/**/*.java</include>
                 <include>**/catalog/*.java</include>
