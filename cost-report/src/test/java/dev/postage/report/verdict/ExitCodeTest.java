@@ -37,6 +37,7 @@ final class ExitCodeTest {
         assertThat(code(false, BREACH)).isEqualTo(3);
         assertThat(code(false, NOT_COMPARABLE)).isEqualTo(4);
         assertThat(code(false, NOT_EXACT)).isEqualTo(4);
+        assertThat(code(false, new Verdict.Undecided(List.of()))).isEqualTo(4);
     }
 
     @Test
