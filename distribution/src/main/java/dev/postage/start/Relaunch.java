@@ -9,6 +9,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -40,7 +41,7 @@ final class Relaunch {
         List<String> command = new ArrayList<>();
         command.add(new File(home, "bin/java").getPath());
         command.addAll(TOLERANCE);
-        command.addAll(ownOptions(ManagementFactory.getRuntimeMXBean().getInputArguments(), System.getenv()));
+        command.addAll(ownOptions(jvmOptions(), System.getenv()));
         command.add("-D" + USER_JDK + "=" + System.getProperty("java.home"));
         command.add("-jar");
         command.add(jar.getPath());
@@ -50,6 +51,16 @@ final class Relaunch {
         Process process = new ProcessBuilder(command).inheritIO().start();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process)));
         return process.waitFor();
+    }
+
+    private static List<String> jvmOptions() {
+        try {
+            return ManagementFactory.getRuntimeMXBean().getInputArguments();
+        } catch (ExceptionInInitializerError e) {
+            // JDK 17 and 21 fail here if the locale cannot represent the working directory's name. The command explains
+            // that.
+            return Collections.emptyList();
+        }
     }
 
     /** Leaves out the options from variables. The second JVM reads those itself, and they may contain secrets. */
