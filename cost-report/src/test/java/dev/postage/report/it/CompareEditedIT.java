@@ -19,6 +19,9 @@ final class CompareEditedIT {
         ComparisonResult found = ComparisonResult.of(shop, ".", 3);
 
         EditedTests.assertDecidedByTheBasesTests(shop, found);
+        assertThat(EditedTests.runsOfRemovedTests(shop))
+                .as("only the first run of the base")
+                .hasSize(2);
         assertThat(found.run().out()).contains("1 pass, 1 fail, 1 edited");
     }
 }

@@ -38,7 +38,11 @@ final class EditedTests {
                 @Test public void opens() { Drawer.open([[|true]]); }
                 [[@Test public void deleted() throws Exception { logRun(); }|]]
                 [[|@org.junit.Ignore]] @Test public void disabled() throws Exception { logRun(); }
-                static void logRun() throws Exception { Files.createTempFile(Path.of("%s"), "ran", ""); }
+                static void logRun() throws Exception {
+                    String code = "old";
+                    try { Drawer.class.getDeclaredMethod("open"); } catch (NoSuchMethodException e) { code = "new"; }
+                    Files.createTempFile(Path.of("%s"), code, "");
+                }
             }
             """;
 
@@ -66,9 +70,12 @@ final class EditedTests {
         assertThat(found.brokenBy("drawer.DrawerTest.closes")).isEmpty();
         assertThat(found.checkedTests()).contains("drawer.DrawerTest.adds", "drawer.DrawerTest.closes");
         assertThat(found.uncheckedTests()).containsEntry("drawer.DrawerTest.opens", Unchecked.EDITED);
-        assertThat(log(shop).toFile().list())
-                .as("the removed tests, in the first run of the base only")
-                .hasSize(2);
+        assertThat(runsOfRemovedTests(shop)).isNotEmpty().allMatch(name -> name.startsWith("old"));
+    }
+
+    /** A name for each run of a deleted or disabled test, which starts with the code that it ran on: old or new. */
+    static String[] runsOfRemovedTests(ShopProject shop) {
+        return log(shop).toFile().list();
     }
 
     private static Path log(ShopProject shop) {
