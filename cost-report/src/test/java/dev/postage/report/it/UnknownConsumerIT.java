@@ -192,7 +192,16 @@ final class UnknownConsumerIT {
 
     private void compile(String name, String source, String output) throws IOException {
         Path file = Files.writeString(folder.resolve(name), source);
-        tool("javac", "-g", "-proc:none", "-cp", folder + "/library", "-d", folder + "/" + output, file.toString());
+        tool(
+                "javac",
+                "--release=" + TestedJava.release(),
+                "-g",
+                "-proc:none",
+                "-cp",
+                folder + "/library",
+                "-d",
+                folder + "/" + output,
+                file.toString());
     }
 
     private static void tool(String name, String... arguments) {
