@@ -31,7 +31,9 @@ final class Relaunch {
     private static final List<String> TOLERANCE =
             Arrays.asList("-XX:+IgnoreUnrecognizedVMOptions", "-Djava.security.manager=disallow");
 
-    /** A file such as {@code /dev/fd/63}, which a shell passes for {@code <(command)}, alone or as an option's value. */
+    /**
+     * A file such as {@code /dev/fd/63}, which a shell passes for {@code <(command)}, alone or as an option's value.
+     */
     private static final Pattern DESCRIPTOR = Pattern.compile("(--?[\\w-]+=)?/(?:dev|proc/self)/fd/([3-9]|[1-9]\\d+)");
 
     private Relaunch() {}

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Recognises a build server by the variables that it sets for its jobs. The plugins and the command line must agree on it. */
+/**
+ * Recognises a build server by the variables that it sets for its jobs. The plugins and the command line must agree on
+ * it.
+ */
 public final class BuildServer {
     private static final List<String> VARIABLES = List.of(
             "CI",

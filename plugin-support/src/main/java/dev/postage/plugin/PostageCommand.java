@@ -14,8 +14,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 
 /**
- * Starts {@code postage.jar} with the JDK that runs the build, which is 17 or newer whatever the project's toolchain is.
- * The jar continues on a JDK 25 by itself.
+ * Starts {@code postage.jar} with the JDK that runs the build, which is 17 or newer whatever the project's toolchain
+ * is. The jar continues on a JDK 25 by itself.
  *
  * @param jar {@code postage.jar}
  * @param directory the working directory

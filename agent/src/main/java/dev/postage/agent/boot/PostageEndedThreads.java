@@ -4,7 +4,8 @@ import jdk.internal.misc.Unsafe;
 
 /**
  * A queue of ended threads whose counters have yet to be added to the totals for their names. A thread that ends never
- * waits for {@link #SUM}, because it may be the carrier of a virtual thread or hold a lock that the adding thread needs.
+ * waits for {@link #SUM}, because it may be the carrier of a virtual thread or hold a lock that the adding thread
+ * needs.
  */
 public final class PostageEndedThreads {
     /** Held while adding up counters or taking a snapshot, so that no thread is included twice. */

@@ -51,7 +51,10 @@ public final class PostageMainLocals {
         }
     }
 
-    /** Says whether the variables that follow are those of the message loop. They replace those of any earlier iteration. */
+    /**
+     * Says whether the variables that follow are those of the message loop. They replace those of any earlier
+     * iteration.
+     */
     static void expectLoopLocals(boolean ofMessageLoop) {
         nextOfLoop = MOST;
         if (ofMessageLoop && ofLoop instanceof Object[] values) {

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes and reads the block that holds each test's one-time work in all metrics. {@link CodeBlock} has only the standard ones. */
+/**
+ * Writes and reads the block that holds each test's one-time work in all metrics. {@link CodeBlock} has only the
+ * standard ones.
+ */
 final class OneTimeBlock {
     private OneTimeBlock() {}
 

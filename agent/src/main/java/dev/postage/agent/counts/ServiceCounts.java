@@ -3,8 +3,8 @@ package dev.postage.agent.counts;
 import java.util.List;
 
 /**
- * What a JVM that has handled requests records besides its {@linkplain RawCounts#points() rows}. The rows that are not nested and the
- * background rows add up to the whole process.
+ * What a JVM that has handled requests records besides its {@linkplain RawCounts#points() rows}. The rows that are not
+ * nested and the background rows add up to the whole process.
  *
  * @param sinceMs when the first request began, in milliseconds since the epoch; in a difference, the time of the earlier snapshot
  * @param untilMs when the counters were read
@@ -58,8 +58,8 @@ public record ServiceCounts(
      * @param nested whether any of its runs also counts towards another row, as when a test calls a listener
      * @param firstHandedOver the part of its first run that came from other threads or later calls, without one-time work
      * @param laterHandedOver the same for all later runs together
-     * @param continued whether this is a difference of two snapshots that both had the row. Its first run is then an empty
-     *     placeholder, which {@link PointCounts#runs()} includes, and its lowest and highest costs are only bounds
+     * @param continued whether this is a difference of two snapshots that both had the row. Its first run is then an
+     *     empty placeholder, which {@link PointCounts#runs()} includes, and its lowest and highest costs are only bounds
      */
     public record Row(
             Kind kind,

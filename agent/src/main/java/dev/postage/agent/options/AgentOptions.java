@@ -152,8 +152,9 @@ public record AgentOptions(
     }
 
     /**
-     * The iteration after which the second snapshot is taken; the first is taken half-way. Call paths must cover the whole
-     * second half. A proof of exactness needs a part of it, which shows a disturbance in the other part as a mismatch.
+     * The iteration after which the second snapshot is taken; the first is taken half-way. Call paths must cover the
+     * whole second half. A proof of exactness needs a part of it, which shows a disturbance in the other part as a
+     * mismatch.
      */
     public long lastSnapshotIteration() {
         return tree ? iterations : iterations - iterations / 4;

@@ -48,8 +48,8 @@ public final class CallPaths {
     }
 
     /**
-     * The call tree of the deliveries or, if there is no delivery point, of the run's {@link LoopIterations}. Empty if it has
-     * neither.
+     * The call tree of the deliveries or, if there is no delivery point, of the run's {@link LoopIterations}. Empty if
+     * it has neither.
      *
      * @param byThread as in {@link #measured}
      */

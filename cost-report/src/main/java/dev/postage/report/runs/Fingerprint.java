@@ -123,7 +123,10 @@ public record Fingerprint(SortedMap<String, String> entries) {
         return "xint".equals(entries.get(MODE));
     }
 
-    /** The version of the JDK for people to read, such as {@code 17.0.15+6} or {@code unknown}. A suite may have several. */
+    /**
+     * The version of the JDK for people to read, such as {@code 17.0.15+6} or {@code unknown}. A suite may have
+     * several.
+     */
     public String javaVersion() {
         return entries.getOrDefault(JAVA_VERSION, "unknown");
     }

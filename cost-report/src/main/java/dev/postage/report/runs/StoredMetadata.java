@@ -13,8 +13,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Converts {@link RunMetadata} to and from the one map of texts that counts files, baselines and JSON have for it. Every
- * entry that is not named here belongs to the {@link Fingerprint}.
+ * Converts {@link RunMetadata} to and from the one map of texts that counts files, baselines and JSON have for it.
+ * Every entry that is not named here belongs to the {@link Fingerprint}.
  */
 public final class StoredMetadata {
     public static final String DATE = "program.date";

@@ -147,7 +147,8 @@ public final class ClassContext {
     }
 
     /**
-     * Numbers a method or loop whose iterations are counted. The numbers depend on the class alone, so that it can be cached.
+     * Numbers a method or loop whose iterations are counted. The numbers depend on the class alone, so that it can be
+     * cached.
      */
     public int nextLoopCandidate() {
         return (className.hashCode() + loopCandidates++) & Short.MAX_VALUE;

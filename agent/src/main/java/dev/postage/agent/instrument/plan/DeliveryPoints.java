@@ -29,8 +29,8 @@ public final class DeliveryPoints {
     private final WatchedCode watched;
 
     /**
-     * @param deliveryPoints the delivery points that the user named; if empty, methods with a known listener annotation are
-     *     used
+     * @param deliveryPoints the delivery points that the user named; if empty, methods with a known listener annotation
+     *     are used
      * @param inside count only these methods and what they call; empty to count everything
      * @param tests recognises tests
      * @param hooks empty unless requests are tracked

@@ -44,8 +44,8 @@ public final class GeneratedMethods {
     }
 
     /**
-     * The body of a lambda or of a method with AspectJ advice is synthetic too, but somebody wrote it. So is a Kotlin inline function
-     * with a reified type, which has a variable that is named after it.
+     * The body of a lambda or of a method with AspectJ advice is synthetic too, but somebody wrote it. So is a Kotlin
+     * inline function with a reified type, which has a variable that is named after it.
      */
     private static boolean isSynthetic(ClassNode type, MethodNode method, boolean reified) {
         String written = SourceNames.withoutAspectJSuffix(method.name);
