@@ -59,7 +59,8 @@ public record ServiceCounts(
      * @param firstHandedOver the part of its first run that came from other threads or later calls, without one-time work
      * @param laterHandedOver the same for all later runs together
      * @param continued whether this is a difference of two snapshots that both had the row. Its first run is then an
-     *     empty placeholder, which {@link PointCounts#runs()} includes, and its lowest and highest costs are only bounds
+     *     empty placeholder, which {@link PointCounts#runs()} includes, and its lowest and highest costs are only
+     *     bounds
      */
     public record Row(
             Kind kind,
