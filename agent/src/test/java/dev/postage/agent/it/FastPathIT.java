@@ -40,8 +40,10 @@ class FastPathIT {
     @ValueSource(strings = {"on", "changed-files", "lines"})
     void everyMethodCostsTheSameInEveryTest(String methods) throws IOException {
         Map<String, InclusiveCost> fast = costs(methods, "on");
+        Map<String, InclusiveCost> plain = costs(methods, "off");
 
-        assertThat(fast).containsExactlyInAnyOrderEntriesOf(costs(methods, "off"));
+        assertThat(fast).containsOnlyKeys(plain.keySet());
+        plain.forEach((method, cost) -> assertThat(fast.get(method)).as(method).isEqualTo(cost));
         assertThat(fast.get("scans get(I)I")).returns(10_000L, InclusiveCost::entries);
         assertThat(fast.get("scans get(I)I")).returns(50_000L, InclusiveCost::instructions);
         assertThat(fast.get("overflows triangle(I)J").instructions()).isGreaterThan(Integer.MAX_VALUE);
@@ -91,9 +93,12 @@ class FastPathIT {
                 methods.equals("changed-files") ? folder.resolve(methods).toString() : methods;
         List<String> command = List.of(
                 "-XX:-OmitStackTraceInFastThrow",
-                // a collection would move the lock, which then looks new once
-                "-Xms1g",
-                "-Xmn768m",
+                // A collection would move the lock, which then looks new once. Even a large heap is collected when
+                // the metaspace grows, at a moment that depends on the JIT.
+                "-XX:+UnlockExperimentalVMOptions",
+                "-XX:+UseEpsilonGC",
+                "-Xlog:disable",
+                "-Xmx2g",
                 "-Dpostage.test.fastPath=" + fastPath,
                 "-javaagent:%s=out=%s,%s,methods=%s,test=@grid.GridTest$Case%s"
                         .formatted(ChildRun.AGENT, out, GrowingCache.option(TestJdk.tested()), option, options),
