@@ -191,7 +191,7 @@ final class ScaffoldingIT {
     @BeforeAll
     static void count(@TempDir Path folder) throws Exception {
         ShopProject shop = new ShopProject(folder);
-        shop.build(true, "<reuseForks>false</reuseForks>");
+        shop.build(true, "<runOrder>alphabetical</runOrder>");
         shop.dependOn(
                 "org.junit.jupiter:junit-jupiter:5.14.4",
                 "org.mockito:mockito-core:5.25.0",
