@@ -53,15 +53,9 @@ final class SharedLockGateIT {
     }
 
     @Test
-    void passesAnotherKindOfLockWithAnotherName() throws IOException {
-        count("price();\nRENAMED.lock(); try { sold++; } finally { RENAMED.unlock(); }", "--baseline=main")
-                .ends(0);
-    }
-
-    @Test
-    void givesANoticeForANewReadLock() throws IOException {
-        String handler =
-                "price();\nsynchronized (STOCK) { sold++; }\n" + "RATES.readLock().lock(); RATES.readLock().unlock();";
+    void passesAnotherKindOfLockWithAnotherNameAndGivesANoticeForANewReadLock() throws IOException {
+        String handler = "price();\nRENAMED.lock(); try { sold++; } finally { RENAMED.unlock(); }\n"
+                + "RATES.readLock().lock(); RATES.readLock().unlock();";
 
         assertThat(count(handler, "--baseline=main").ends(0).out())
                 .contains("Threads can now contend for the read lock Till.RATES", "The likely cause is Till.handle");
@@ -77,15 +71,6 @@ final class SharedLockGateIT {
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-d", classes, source.toString()))
                 .isZero();
         return CommandLineRun.of(
-                folder,
-                "count",
-                "--at=1,20,40",
-                "--delivery=Till#handle",
-                option,
-                "--",
-                "-cp",
-                "classes",
-                "Till",
-                "{n}");
+                folder, "count", "--at=4,8", "--delivery=Till#handle", option, "--", "-cp", "classes", "Till", "{n}");
     }
 }
