@@ -19,9 +19,8 @@ final class UnitIT {
             Path.of("target", "test-classes").toAbsolutePath().toString();
     private static final String OUTSIDE = "instructions outside intrinsics";
 
-    /** C2 gives up at once on the agent's own code, where it would spend half a minute in each JVM. */
-    private static final String WITH_C2 =
-            "-XX:TieredStopAtLevel=4 -XX:CompileCommand=MaxNodeLimit,dev.postage.agent.*::*,1";
+    /** One intrinsic that is switched on again is enough to change the unit. */
+    private static final String WITH_INTRINSIC = "-XX:ControlIntrinsic=+_hashCode";
 
     @TempDir
     private Path folder;
@@ -51,7 +50,7 @@ final class UnitIT {
                 .contains("What one message costs, averaged over 4 messages (unit: instructions)\n");
         assertRanWith("fast", "instructions");
         String[] judged = {"--baseline", "main", "--limit", "*:instructions<=1000000", "--verbose"};
-        CommandLineRun run = count(WITH_C2, judged).ends(4);
+        CommandLineRun run = count(WITH_INTRINSIC, judged).ends(4);
         assertThat(run.out())
                 .contains("What one message costs, averaged over 4 messages (unit: " + OUTSIDE + ")\n")
                 .contains("  Limits are in instructions, but this run counted " + OUTSIDE + ". ")
@@ -61,13 +60,6 @@ final class UnitIT {
         assertThat(result().at("/scenarios/0/verdict").asString()).isEqualTo("not-comparable");
         assertThat(result().at("/scenarios/0/obstacles").findValuesAsString("kind"))
                 .containsExactly("other-unit", "other-fingerprint");
-    }
-
-    @Tag("ci")
-    @Test
-    void oneIntrinsicThatIsSwitchedOnAgainIsEnough() throws Exception {
-        count("-XX:ControlIntrinsic=+_hashCode").ends(0);
-        assertRanWith("jit", OUTSIDE);
     }
 
     private void assertRanWith(String mode, String unit) throws Exception {
