@@ -11,10 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Code that cannot be instrumented costs a program its verdict only if the steady messages run it. */
 @Tag("ci")
 final class UncountedScenarioIT {
+    private static final String BY_DELIVERY = "--at=4,8 --delivery=App#handle";
+    private static final String WHOLE_RUNS = "--at=1,10,20";
+
     private static final String PROGRAM = """
             class Tables {
                 static int[] large() { return new int[] {NUMBERS}; }
@@ -43,7 +47,7 @@ final class UncountedScenarioIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"--delivery=App#handle --save-baseline=a", "--save-baseline=b --no-lines"})
+    @ValueSource(strings = {BY_DELIVERY + " --save-baseline=a", WHOLE_RUNS + " --save-baseline=b"})
     void aTableThatIsBuiltOnceLeavesTheSteadyCostComplete(String options) throws Exception {
         CommandLineRun run = count(options, "once").ends(0);
 
@@ -52,23 +56,24 @@ final class UncountedScenarioIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"--delivery=App#handle --baseline=none, always, Tables#large", "--baseline=none, loop, Tables#loop"})
+    @CsvSource(
+            delimiter = '|',
+            value = {BY_DELIVERY + " | always | Tables#large", WHOLE_RUNS + " | loop | Tables#loop"})
     void codeThatRunsForEachMessagePreventsAVerdict(String options, String use, String method) throws Exception {
-        assertThat(count(options + " --no-lines", use).ends(4).out())
+        assertThat(count(options + " --baseline=none", use).ends(4).out())
                 .contains(method, "--exclude", "No baseline")
                 .doesNotContain("is complete");
     }
 
     @Test
     void showsAnExclusionAsItWasTyped() throws Exception {
-        assertThat(count("--delivery=App#handle --exclude=Tab* --no-lines --no-baseline", "once")
+        assertThat(count(BY_DELIVERY + " --exclude=Tab* --no-baseline", "once")
                         .ends(0)
                         .out())
                 .contains("excluded by option Tab*)");
     }
 
     private static CommandLineRun count(String options, String use) throws Exception {
-        return CommandLineRun.of(
-                folder, ("count --at 1,10,20 " + options + " -- -cp classes App {n} " + use).split(" "));
+        return CommandLineRun.of(folder, ("count --no-lines " + options + " -- -cp classes App {n} " + use).split(" "));
     }
 }
