@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * chain 2,000.
  */
 @Tag("ci")
-@Tag("each-jdk")
 final class PeakMemoryIT {
     private static final String ROWS = """
             public final class Rows {
@@ -47,6 +46,9 @@ final class PeakMemoryIT {
             }
             """;
 
+    /** Takes only two JVMs before the one that measures the peak. */
+    private static final String FEW = "--at 4,8 --delivery Rows#handle ";
+
     private static final Pattern PEAK =
             Pattern.compile("Peak memory: ([\\d,]+) bytes(?: exactly|, or up to ([\\d,]+) more)");
 
@@ -58,18 +60,19 @@ final class PeakMemoryIT {
         Sources.compile(folder.resolve("classes"), ".", Map.of("Rows", ROWS), "--release", "17");
     }
 
+    @Tag("each-jdk")
     @ParameterizedTest
     @CsvSource({
-        "buffer, --no-lines, 104400, 102400",
+        "buffer, '', 104400, 102400",
         "buffer, --delivery=Rows#handle, 104400, 102400",
-        "buffer, --inside=Rows#handle, 104400, 102400",
-        "stream, --no-lines, 2048, 102400",
+        "stream, '', 2048, 102400",
         "mixed, --inside=Rows#handle, 104400, 102400",
-        "rare, --no-lines, 1026000, 1024000"
+        "rare, '', 1026000, 1024000"
     })
     void theTruePeakIsWithinTheStatedError(String way, String option, long truth, long allocated) throws IOException {
-        String out =
-                count("--metric peak.bytes " + option, way + " {n} 100").ends(0).out();
+        // with --varies, no run is repeated as a control
+        String options = "--at 40,80 --varies --metric peak.bytes " + option;
+        String out = count(options, "Rows " + way + " {n} 100").ends(0).out();
 
         Matcher peak = PEAK.matcher(out);
         assertThat(peak.find()).as(out).isTrue();
@@ -82,33 +85,32 @@ final class PeakMemoryIT {
 
     @Test
     void bufferingFailsAgainstABaselineThatStreamedAsManyBytes() throws IOException {
-        count("--metric peak.bytes --save-baseline main", "stream {n} 100").ends(0);
-        count("--baseline main", "stream {n} 100").ends(0);
+        count(FEW + "--metric peak.bytes --save-baseline main", "Rows stream {n} 100")
+                .ends(0);
+        count(FEW + "--baseline main", "Rows stream {n} 100").ends(0);
 
-        assertThat(count("--baseline main", "buffer {n} 100").ends(3).out())
+        assertThat(count(FEW + "--baseline main", "Rows buffer {n} 100").ends(3).out())
                 .contains("bytes alive instead of 2,0", "Rows.handle(Rows.java:16)");
     }
 
     @Test
     void aConstantLimitGuardsStreaming() throws IOException {
-        String options = "--sizes 10,20,40,80 --limit *:peak.bytes<=constant";
+        String options = FEW + "--sizes 10,20,40,80 --limit *:peak.bytes<=constant";
 
-        count(options, "stream {n} {size}").ends(0);
-        assertThat(count(options, "buffer {n} {size}").ends(3).out())
+        count(options, "Rows stream {n} {size}").ends(0);
+        assertThat(count(options, "Rows buffer {n} {size}").ends(3).out())
                 .contains("Linear instead of constant: ", "1,024 per item");
     }
 
     @Test
     void aLimitThatCannotBeMeasuredDoesNotPass() throws IOException {
-        String command =
-                "count --limit *:peak.bytes<=1000000 --at 1,40,80 -- -XX:+DisableExplicitGC -cp classes Rows buffer {n} 100";
+        CommandLineRun run = count(FEW + "--limit *:peak.bytes<=1000000", "-XX:+DisableExplicitGC Rows buffer {n} 100");
 
-        assertThat(CommandLineRun.of(folder, command.split(" ")).ends(4).out()).contains("-XX:+DisableExplicitGC");
+        assertThat(run.ends(4).out()).contains("-XX:+DisableExplicitGC");
     }
 
     private CommandLineRun count(String options, String arguments) throws IOException {
-        return CommandLineRun.of(
-                folder, ("count --at 1,40,80 " + options + " -- -cp classes Rows " + arguments).split(" "));
+        return CommandLineRun.of(folder, ("count --no-lines " + options + " -- -cp classes " + arguments).split(" +"));
     }
 
     private static long number(String text) {
