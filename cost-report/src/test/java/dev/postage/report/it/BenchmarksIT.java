@@ -93,20 +93,20 @@ final class BenchmarksIT {
                 @Benchmark public Object works() { return new int[4]; }
                 """;
         String spin = "answered = false; asked.release(); do Thread.yield(); while (!answered);";
-        String save = "count --at 1,12,24 --no-lines --save-baseline main";
+        String save = "count --at 12,24 --no-lines --save-baseline main";
         project.compile(members.formatted("", "throw new IllegalStateException();"), "");
         assertThat(project.run(save, "asks|breaks").ends(1).err())
                 .contains("Saved baseline", "shop.Bench#breaks was not saved: see");
 
         project.compile(members.formatted(spin, ""), "");
-        project.run("count --at 1,12,24 --baseline main", "breaks").ends(4);
+        project.run("count --at 12,24 --baseline main", "breaks").ends(4);
         CommandLineRun run = project.run(save, "asks|works").ends(1);
 
         assertThat(run.out()).contains("shop.Bench#asks: it spins while it waits for another thread");
         assertThat(run.err()).contains("shop.Bench#asks was not saved, and keeps its earlier entry");
         assertThat(new Baselines(folder.resolve("baselines")).read("main").scenarios())
                 .containsOnlyKeys("shop.Bench#asks", "shop.Bench#works");
-        project.run("count --at 1,12,24 --baseline main", "asks").ends(1);
+        project.run("count --at 12,24 --baseline main", "asks").ends(1);
     }
 
     @Test
@@ -118,7 +118,9 @@ final class BenchmarksIT {
         project.run("count --save-baseline main --no-lines").ends(0);
 
         project.compile(spins.formatted(10), "");
-        assertThat(project.run("count --baseline main --json out.json").ends(0).out())
+        assertThat(project.run("count --baseline main --no-lines --json out.json")
+                        .ends(0)
+                        .out())
                 .contains("improved");
         assertThat(project.rows()).containsExactly("shop.Bench#spins: 100 operations, 0.0 objects, 0.0 bytes");
 
@@ -134,7 +136,8 @@ final class BenchmarksIT {
                 @Benchmark public Object waits() throws Exception { return pool.submit(() -> new long[1_000_000]).get(); }
                 """, "");
 
-        project.run("count --no-lines --limit *:bytes<=8000000").ends(3);
+        project.run("count --at 4,8 --varies --no-lines --limit *:bytes<=8000000")
+                .ends(3);
     }
 
     @Test
