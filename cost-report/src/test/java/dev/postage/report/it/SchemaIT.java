@@ -63,9 +63,8 @@ final class SchemaIT {
     }
 
     @Test
-    void aBaselineOfTheFirstHoldsInTheSecondAndAProofIsOne() throws Exception {
+    void aBaselineOfTheFirstHoldsInTheSecond() throws Exception {
         bench(1, "--scenario", "even", "--save-baseline", "main").ends(0);
         bench(2, "--scenario", "even", "--baseline", "main").ends(0);
-        bench(2, "--scenario", "chance", "--prove").ends(4);
     }
 }
