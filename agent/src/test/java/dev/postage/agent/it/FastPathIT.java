@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,6 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Compares the meter's fast path with the plain one, and with that of a long test, which has no meter. */
 @Tag("ci")
 class FastPathIT {
+    /** By the arguments of {@link #run}, so that tests share their JVMs. */
+    private static final Map<List<String>, RawCounts> RUNS = new HashMap<>();
+
     @TempDir
     static Path folder;
 
@@ -88,6 +92,14 @@ class FastPathIT {
     }
 
     private static RawCounts run(String methods, String fastPath, String options) throws IOException {
+        List<String> key = List.of(methods, fastPath, options);
+        if (!RUNS.containsKey(key)) {
+            RUNS.put(key, count(methods, fastPath, options));
+        }
+        return RUNS.get(key);
+    }
+
+    private static RawCounts count(String methods, String fastPath, String options) throws IOException {
         Path out = Files.createTempDirectory(folder, "run").resolve("grid.counts");
         String option =
                 methods.equals("changed-files") ? folder.resolve(methods).toString() : methods;
