@@ -38,6 +38,7 @@ class CoverageIT {
             "-XX:hashCode=2",
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
+            "-XX:MetaspaceSize=512m",
             "-Djdk.attach.allowAttachSelf=true");
 
     private static final int SESSION = 0x10;
@@ -51,7 +52,8 @@ class CoverageIT {
     void countsAndCoverageAreThoseOfEachAgentAlone(String release, String option, String mockito) throws IOException {
         compile("Rules.java", "classes", release);
         compile("RulesTest.java", "test-classes", release);
-        String jacoco = OtherAgentKind.JACOCO.word(folder) + ",append=false";
+        // no test runs ByteBuddy, whose many classes take JaCoCo longer than all the rest
+        String jacoco = OtherAgentKind.JACOCO.word(folder) + ",append=false,excludes=net.bytebuddy.*";
         String own = "-javaagent:%s=out=%s,%s,%s,test=@covered.RulesTest$Case"
                 .formatted(ChildRun.AGENT, folder.resolve("run.counts"), GrowingCache.option(TestJdk.tested()), option);
         run(mockito, jacoco);
