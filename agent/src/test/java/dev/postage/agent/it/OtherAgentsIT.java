@@ -21,6 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** With another agent before or after this one a program does what it does with the other one alone. */
 @Tag("ci")
 class OtherAgentsIT {
+    /** Most runs load ByteBuddy, which only the first of them has to instrument. */
+    @TempDir
+    private static Path classCache;
+
     private final TestJdk jdk = TestJdk.tested();
 
     @TempDir
@@ -101,7 +105,7 @@ class OtherAgentsIT {
     }
 
     private String own(OtherAgentKind kind, Path out) throws IOException {
-        return "-javaagent:" + ChildRun.AGENT + "=out=" + out + ",pin=on,"
+        return "-javaagent:" + ChildRun.AGENT + "=out=" + out + ",pin=on,woven=" + classCache + ","
                 + JdkCache.pinned(jdk, kind.changesJdk()).option();
     }
 
