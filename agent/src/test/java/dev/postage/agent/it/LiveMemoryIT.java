@@ -31,6 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LiveMemoryIT {
     private static final int UNITS = 100;
 
+    /** The second one would spend more on a short run than it saves. */
+    private static final String ONE_COMPILER = "-XX:TieredStopAtLevel=1";
+
     @TempDir
     private Path folder;
 
@@ -115,12 +118,12 @@ class LiveMemoryIT {
     void leavesOutTheCopyOfTheCountersAtExit() throws IOException {
         ChildRun run = new ChildRun(
                 TestJdk.tested(),
-                List.of("-XX:+UseSerialGC"),
+                List.of(ONE_COMPILER, "-XX:+UseSerialGC"),
                 List.of("retained=on"),
                 EndingWhenCollected.class.getName(),
                 List.of("20"));
 
-        assertThat(run.unverified().counts(folder).live().orElseThrow().types())
+        assertThat(run.quick().counts(folder).live().orElseThrow().types())
                 .filteredOn(type -> type.name().equals("[[J"))
                 .allSatisfy(type -> assertThat(type.size().objects()).isLessThan(5));
     }
@@ -128,7 +131,8 @@ class LiveMemoryIT {
     @Test
     void freesDirectBuffersOnNoThreadThatCountsAsTheProgram() throws IOException {
         RawCounts counts = new ChildRun(
-                        TestJdk.tested(), List.of(), List.of(), DroppingBuffers.class.getName(), List.of())
+                        TestJdk.tested(), List.of(ONE_COMPILER), List.of(), DroppingBuffers.class.getName(), List.of())
+                .withJdkCache()
                 .counts(folder);
 
         assertThat(counts.snapshots().get(counts.snapshots().size() - 1).threads())
