@@ -4,12 +4,15 @@
 # Lanes start in this order. Short ones come last, where they fill the gaps. NAME-sample runs a part of the lane NAME.
 standard_set=(verify compare-sample cost-report-sample manual-sample frameworks-sample gradle-plugin-sample maven-plugin-sample
   junit-sample agent-21 agent-17-sample cost-report-17-sample agent-sample upgrades-sample calibration main-job proof alone-sample)
-full_set=(verify agent compare cost-report junit fixtures frameworks manual upgrades gradle-plugin maven-plugin cost-report-17
-  unit distribution agent-21 agent-17-sample cost-report-21 jdk-17 calibration main-job proof alone)
-release_set=(arm examples frameworks-versions agent-17 wine jdk-27 release other-jdk main-job-17 main-job-27)
+full_set=(verify agent compare cost-report services manual fixtures junit upgrades gradle-plugin maven-plugin cost-report-17
+  frameworks-sample unit distribution agent-21 agent-17-sample cost-report-21 jdk-17 calibration main-job proof alone)
+release_set=(arm examples frameworks frameworks-versions agent-17 wine jdk-27 release other-jdk main-job-17 main-job-27)
 
 # These depend on the clock, or must be exact at the first attempt, so each has the machine to itself.
 exclusive=(main-job proof main-job-17 main-job-27 alone alone-sample)
+
+# These mostly wait for a service to come to rest, so the other tests of cost-report should not wait for them.
+service_tests=ServiceIT,DeployedServiceIT,UnknownConsumerIT,UnknownRouterIT,AwaitedAnswersIT,StartScriptIT
 
 # modules_with TAG FILE_PATTERN: the folders of the modules in which such a test file has this tag.
 modules_with() {
@@ -18,7 +21,7 @@ modules_with() {
 
 # Every module with slow process tests gets a lane, so that none is forgotten.
 for module in $(modules_with ci '*IT.java'); do
-  contains "${module%%/*}" "${full_set[@]}" || full_set+=("$module")
+  contains "${module%%/*}" "${full_set[@]}" "${release_set[@]}" || full_set+=("$module")
 done
 
 # lane NAME: runs its command. A module's name stands for the process tests that mvn verify leaves out.
@@ -49,7 +52,8 @@ lane() {
       surefire agent -Djdk=17 "$(test_jvm 17)" -Dtest=JdkLinkageTest
       failsafe agent 17 each-jdk 'ConstructCostsIT#equalsTheIndependentCountWhenCompiled,EqualsOracleIT#*WhenCompiled'
       ;;
-    cost-report) failsafe cost-report 25 ci '*IT,!*Upgrade*IT,!PeersIT,!Compare*IT' ;;
+    cost-report) failsafe cost-report 25 ci "*IT,!*Upgrade*IT,!PeersIT,!Compare*IT,!${service_tests//,/,!}" ;;
+    services) failsafe cost-report 25 ci "$service_tests" ;;
     compare) failsafe cost-report 25 ci 'Compare*IT' ;;
     compare-sample)
       sample cost-report CompareRulesIT CompareLambdasIT CompareGeneratedIT CompareCausesIT CompareAcceptedIT \
