@@ -24,11 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A first measurement of a program that has every kind of waste, next to similar lines that are fine. */
 @Tag("ci")
-@Tag("each-jdk")
 final class WasteIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Test
     void advisesOnTheWastefulLinesOnly() throws Exception {
         String source = Files.readString(Path.of("src/test/resources/lines/Wasteful.java.txt"));
