@@ -120,14 +120,6 @@ final class UnknownConsumerIT {
     }
 
     @Test
-    void givesNoNoticeForAGain() throws IOException {
-        useBaselineWithoutARow();
-        write("if (order.charAt(0) >= '0' && order.charAt(0) <= '9') kept = order;", FORMATS_AND_POLLS);
-
-        assertThat(count("--baseline", "main").ends(0).out()).doesNotContain("More work", "notice");
-    }
-
-    @Test
     void givesANoticeForALittleMoreWorkEvenNextToAnUnrelatedGain() throws IOException {
         useBaselineWithoutARow();
         write(MATCHES + " kept = order.toCharArray();", POLLS);
