@@ -23,31 +23,32 @@ final class CompareInTimeIT {
     @TempDir
     private Path folder;
 
+    /** The smallest budget pays for four cases. */
     @Test
     void measuresTheBenchmarksOfChangedCodeFirstAndBuildsACachedBaseOnlyOnce() throws Exception {
         ShopProject shop = mavenShop("""
-                @Param({"1", "2", "3", "4", "5", "6"}) public int size;
+                @State(Scope.Thread) public static class Order { @Param({"1", "2", "3", "4"}) public int size; }
                 @Benchmark public Object about() { return core.Till.class; }
-                @Benchmark public void sells() { core.Till.add(); }
+                @Benchmark public void sells(Order order) { core.Till.add(); }
                 """);
         shop.till("core", 11);
 
         CommandLineRun run = shop.compareIn(".", "--json", json().toString()).ends(3);
 
         Result report = ReportDocument.read(Files.readString(json())).result();
-        assertThat(report.measured().get(0).name()).isEqualTo("shop.Bench#sells[size=6]");
+        assertThat(report.measured().get(0).name()).isEqualTo("shop.Bench#sells[size=4]");
         assertThat(report.measured()).allMatch(each -> each.name().contains("sells"));
-        int rest = 12 - report.measured().size();
+        int rest = 5 - report.measured().size();
         assertThat(report.differences().orElseThrow().benchmarksOverBudget())
                 .hasSize(rest)
-                .contains("shop.Bench#about[size=6]");
-        assertThat(run.out()).contains("add --all-benchmarks", rest + " benchmarks not checked");
+                .contains("shop.Bench#about");
+        assertThat(run.out()).contains("add --all-benchmarks").containsPattern(rest + " benchmarks? not checked");
         assertThat(run.err()).containsSubsequence("after the tests: 1 test", "11 objects instead of 10");
         assertThat(builds()).hasSize(2);
 
         CommandLineRun all = shop.compareIn(".", "--all-benchmarks");
 
-        assertThat(all.ends(3).out()).contains("12 scenarios: 6 pass, 6 fail").doesNotContain("not checked");
+        assertThat(all.ends(3).out()).contains("5 scenarios: 1 pass, 4 fail").doesNotContain("not checked");
         assertThat(builds()).hasSize(3);
     }
 
