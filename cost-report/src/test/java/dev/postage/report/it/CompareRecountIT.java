@@ -7,8 +7,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code postage compare} settles growth outside the changed code by counting both commits again. */
 @Tag("ci")
@@ -55,6 +53,8 @@ final class CompareRecountIT {
     static final Map<String, String> FILES = Map.of(
             "src/main/java/stock/Stock.java", STOCK.formatted(11), "src/test/java/stock/StockTest.java", STOCK_TEST);
 
+    static final String BLAMES_THE_VALUE = "Stock.rounds(Stock.java:4) has changed, and 1 test that may depend on it";
+
     @TempDir
     private Path folder;
 
@@ -67,23 +67,23 @@ final class CompareRecountIT {
         assertThat(found.details()).containsSubsequence("when it ran again:", "StockTest.counts");
     }
 
-    /** If the branch has changed its tests too, the runs are those of the old tests on the new code. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aChangedValueFailsInASecondRunThatStartsWithoutTheFilesOfTheFirst(boolean editsTheTest) throws Exception {
+    /** {@link CompareEditedIT} has the same with an edited test. */
+    @Test
+    void aChangedValueFailsInASecondRunThatStartsWithoutTheFilesOfTheFirst() throws Exception {
         ShopProject shop = new ShopProject(folder);
         shop.build(/* maven= */ true, "");
-        shop.write("pending.txt", "one order");
-        String test = NEEDS_FRESH_FILES.formatted(editsTheTest ? "[[|org.junit.Assert.assertTrue(rounds > 0);]]" : "");
-        new TwoCommits(Map.of(
-                        "src/main/java/stock/Stock.java",
-                        STOCK.formatted(9_000),
-                        "src/test/java/stock/StockTest.java",
-                        test))
-                .commitAndEdit(shop);
+        new TwoCommits(changedValue(".", "")).commitAndEdit(shop);
 
         assertThat(shop.compareIn(".").ends(3).out())
-                .contains("Stock.rounds(Stock.java:4) has changed, and 1 test that may depend on it")
+                .contains(BLAMES_THE_VALUE)
                 .doesNotContain("FAIL", "Could not be counted again");
+    }
+
+    /** The files of a module whose test needs fresh files and ends with these statements, for {@link TwoCommits}. */
+    static Map<String, String> changedValue(String module, String ending) {
+        return Map.of(
+                module + "/pending.txt", "one order",
+                module + "/src/main/java/stock/Stock.java", STOCK.formatted(9_000),
+                module + "/src/test/java/stock/StockTest.java", NEEDS_FRESH_FILES.formatted(ending));
     }
 }
