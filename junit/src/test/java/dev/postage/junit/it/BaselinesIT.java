@@ -80,6 +80,19 @@ class BaselinesIT {
                 .contains("3.0 " + PRICES + "objects) per message exceeds the limit of 1.0 (the baseline)");
     }
 
+    /** A test that usually takes one JVM gets a second one to find a leak. */
+    @Test
+    void aLeakBreaksTheDefaultLimitAndWhatJUnitKeepsIsLeftOut() throws IOException, InterruptedException {
+        assertThat(project.resolve("src/test/postage/" + SAMPLES + "CallCosts.txt"))
+                .content()
+                .contains("retained.objects<=")
+                .doesNotContain("metric retained.");
+
+        Console.Ended leaking = Console.local(project).run(List.of("-Dleaks=true"), CALLS);
+
+        assertThat(leaking.failureOf("looksUp")).contains("retained", "CallCosts$Prices");
+    }
+
     @Test
     void countsWhatAWeaverAddsAgainstABaselineRecordedWithoutIt(@TempDir Path folder)
             throws IOException, InterruptedException {

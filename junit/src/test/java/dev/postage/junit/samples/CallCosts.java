@@ -2,24 +2,24 @@ package dev.postage.junit.samples;
 
 import dev.postage.junit.MessageCost;
 
-/** Looks up one price per message, and another one for each that a property asks for. */
+/** Looks up one price per message in a new list. Properties make it look up more prices, or keep its old lists. */
 class CallCosts {
     private static final int MORE = Integer.getInteger("more.calls", 0);
+    private static final boolean LEAKS = Boolean.getBoolean("leaks");
     private static final String PRICES = "dev.postage.junit.samples.CallCosts$Prices";
 
     static int total;
+    static Prices latest;
 
-    @MessageCost(
-            messages = 10,
-            limits = {"calls(" + PRICES + "#objects)<=+0%", "calls(" + PRICES + "#<init>)<=1"})
+    @MessageCost(limits = {"calls(" + PRICES + "#objects)<=+0%", "calls(" + PRICES + "#<init>)<=1"})
     void looksUp() {
-        Prices prices = new Prices();
+        latest = new Prices(LEAKS ? latest : null);
         for (int i = 0; i <= MORE; i++) {
-            total += prices.objects();
+            total += latest.objects();
         }
     }
 
-    static final class Prices {
+    record Prices(Prices previous) {
         /** Named like a metric, which must not confuse the parser of limits. */
         int objects() {
             return 1;
