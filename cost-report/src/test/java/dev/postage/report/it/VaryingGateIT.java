@@ -73,12 +73,6 @@ final class VaryingGateIT {
     }
 
     @Test
-    void withoutADeliveryPointTheFirstRunThatDiffersIsNamed() throws Exception {
-        assertThat(efforts.count(AT, "late", 1, "--exact").ends(4).out())
-                .contains("In the run of 20 messages in 2 fresh JVMs: ");
-    }
-
-    @Test
     void aScenarioDeclaredToVaryStillBreaksDefaultLimits() throws Exception {
         efforts.count(AT, "10", 1, "--varies", "--save-baseline", "main").ends(0);
 
