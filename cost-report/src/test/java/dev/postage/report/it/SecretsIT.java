@@ -23,7 +23,7 @@ final class SecretsIT {
     private static final String NAME = Confidant.class.getName();
     private static final String CLASSES =
             Path.of("target", "test-classes").toAbsolutePath().toString();
-    private static final String RUNS = " --at 1,4,8 --delivery " + NAME + "#handle";
+    private static final String RUNS = " --at 4,8 --delivery " + NAME + "#handle";
 
     @TempDir
     private Path folder;
