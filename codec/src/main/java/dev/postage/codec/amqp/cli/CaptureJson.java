@@ -25,9 +25,6 @@ final class CaptureJson {
 
     private static final int HEADER_LENGTH = 8;
 
-    /** According to RFC 4422. */
-    private static final Pattern MECHANISM = Pattern.compile("[A-Z0-9_-]{1,20}");
-
     /** By the four octets after the letters. */
     private static final Map<Integer, String> PROTOCOLS = Map.of(
             0x00010000, "AMQP 1.0",
@@ -42,8 +39,8 @@ final class CaptureJson {
     private final List<JsonValue> unreadable = new ArrayList<>();
     private final ValueJson values = new ValueJson(unreadable);
 
-    /** The parts of unfinished messages, by channel and handle. Links may interleave their transfers. */
-    private final Map<String, ByteArrayOutputStream> unfinished = new HashMap<>();
+    /** The parts of unfinished messages, whose links may interleave their transfers. */
+    private final Map<Frame.Link, ByteArrayOutputStream> unfinished = new HashMap<>();
 
     private CaptureJson(byte[] octets, boolean withBody) {
         this.in = new Octets(octets);
@@ -57,7 +54,8 @@ final class CaptureJson {
             return isHeader(in, 0);
         }
         Frame frame = Frame.at(in, 0);
-        while (!frame.isHeartbeat() && frame.performative() == Performative.TRANSFER) {
+        Frame first = frame;
+        while (!frame.isHeartbeat() && frame.performative() == Performative.TRANSFER && frame.continues(first)) {
             if (in.length() - frame.end() < HEADER_LENGTH) {
                 return false;
             }
@@ -113,10 +111,12 @@ final class CaptureJson {
                 entry(frame.isHeartbeat() ? "heartbeat" : frame.performative().label(), frame.start());
         members.put("channel", JsonInteger.of(frame.channel()));
         if (!frame.isHeartbeat()) {
-            JsonObject fields = fields(frame);
-            members.put("fields", fields);
+            members.put("fields", fields(frame));
             if (frame.performative() == Performative.TRANSFER) {
-                transfer(frame, frame.channel() + " " + JsonResults.text(fields, "handle"), members);
+                transfer(frame, members);
+            } else if (frame.performative() == Performative.ATTACH) {
+                // a link that has ended in the middle of a message may have had this handle
+                unfinished.remove(frame.link());
             }
         }
         frames.add(new JsonObject(members));
@@ -140,8 +140,8 @@ final class CaptureJson {
             if (cursor.isNull()) {
                 continue;
             }
-            if (frame.isSasl() && !isHarmless(name, cursor)) {
-                fields.put(name, new JsonString("***"));
+            if (frame.isSasl() && !Credentials.isHarmlessInSasl(name, cursor)) {
+                fields.put(name, new JsonString(Credentials.HIDDEN));
             } else {
                 fields.put(name, cursor.isCompound() ? values.typed(cursor) : values.plain(cursor));
             }
@@ -149,26 +149,9 @@ final class CaptureJson {
         return new JsonObject(fields);
     }
 
-    /**
-     * Damage can move a password into any field of a SASL frame, so a field is only shown if it has the expected form.
-     */
-    private boolean isHarmless(String field, Cursor value) throws CodecException {
-        return switch (field) {
-            case "sasl-server-mechanisms" -> value.type() == AmqpType.ARRAY || isMechanism(value);
-            case "mechanism" -> isMechanism(value);
-            case "code" -> value.type() == AmqpType.UBYTE;
-            default -> false;
-        };
-    }
-
-    private boolean isMechanism(Cursor value) throws CodecException {
-        return value.type() == AmqpType.SYMBOL
-                && values.plain(value) instanceof JsonString name
-                && MECHANISM.matcher(name.value()).matches();
-    }
-
     /** The last transfer of a message gets the whole of it, with offsets that count from its start. */
-    private void transfer(Frame frame, String link, Map<String, JsonValue> members) throws CodecException {
+    private void transfer(Frame frame, Map<String, JsonValue> members) throws CodecException {
+        Frame.Link link = frame.link();
         unfinished.computeIfAbsent(link, first -> new ByteArrayOutputStream()).writeBytes(frame.payload());
         if (frame.isSet("aborted")) {
             unfinished.remove(link);

@@ -1,5 +1,6 @@
 package dev.postage.codec.amqp.cli;
 
+import java.util.Locale;
 import dev.postage.codec.amqp.Checksum;
 import dev.postage.codec.amqp.ChecksumState;
 import dev.postage.codec.amqp.Scan;
@@ -82,13 +83,26 @@ final class ChecksumCommand implements Command {
     }
 
     private static void tell(Map<String, JsonValue> members, ChecksumState state, Checksum algorithm, Summer summer) {
-        members.put("state", new JsonString(state.name().toLowerCase(java.util.Locale.ROOT)));
+        members.put("state", new JsonString(state.name().toLowerCase(Locale.ROOT)));
         boolean known = state != ChecksumState.UNVERIFIED;
         if (known) {
             members.put("algorithm", new JsonString(algorithm.label()));
         }
         members.put("expected", known ? JsonInteger.of(summer.expected()) : JsonNull.NULL);
         members.put("actual", known ? JsonInteger.of(summer.actual()) : JsonNull.NULL);
+    }
+
+    /** A script goes on after a verification, so only a valid checksum passes, in any format. */
+    @Override
+    public int exitCode(JsonObject answer, boolean json) {
+        if (!verify) {
+            return Command.super.exitCode(answer, json);
+        }
+        return switch (JsonResults.text(answer, "state")) {
+            case "valid" -> Main.OK;
+            case "unverified" -> Main.NOT_VERIFIED;
+            default -> Main.BAD_MESSAGE;
+        };
     }
 
     @Override

@@ -12,6 +12,11 @@ interface Command {
     /** The answer for people. */
     String plain(JsonObject answer);
 
+    /** The exit code that an answer calls for. In JSON, the answer itself reports an invalid message. */
+    default int exitCode(JsonObject answer, boolean json) {
+        return json || JsonResults.isRight(answer) ? Main.OK : Main.BAD_MESSAGE;
+    }
+
     /** Whether the input is lines of text and not of hex. */
     default boolean readsText() {
         return false;

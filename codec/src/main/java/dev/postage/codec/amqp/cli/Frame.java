@@ -1,5 +1,6 @@
 package dev.postage.codec.amqp.cli;
 
+import java.util.Optional;
 import dev.postage.codec.amqp.type.AmqpType;
 import dev.postage.codec.amqp.wire.Cursor;
 import dev.postage.codec.amqp.wire.Values;
@@ -26,6 +27,13 @@ record Frame(Octets in, int start, int body, int end) {
 
     /** Format codes that a descriptor may have. */
     private static final String DESCRIPTORS = "S\u0080\u00a3\u00b3";
+
+    /**
+     * Identifies a link while it is attached.
+     *
+     * @param handle negative if the frame lacks it
+     */
+    record Link(int channel, long handle) {}
 
     /** A frame begins with its size, and a section with 0 and the format code of its descriptor. */
     static boolean begins(byte[] octets) {
@@ -72,15 +80,31 @@ record Frame(Octets in, int start, int body, int end) {
         return cursor;
     }
 
+    /** The link of an attach or transfer. */
+    Link link() throws CodecException {
+        Optional<Cursor> handle = field("handle");
+        return new Link(channel(), handle.isPresent() ? Values.integral(handle.get()) : -1);
+    }
+
+    /** Whether this transfer has a part of the message that the other one begins. */
+    boolean continues(Frame first) throws CodecException {
+        return link().equals(first.link()) && !isSet("aborted");
+    }
+
     /** Whether a boolean field of the performative is present and true. */
-    boolean isSet(String field) throws CodecException {
+    boolean isSet(String name) throws CodecException {
+        Optional<Cursor> field = field(name);
+        return field.isPresent() && Values.booleanOf(field.get());
+    }
+
+    private Optional<Cursor> field(String field) throws CodecException {
         int index = performative().fields().indexOf(field);
         Cursor cursor = fields();
         boolean there = true;
         for (int i = 0; i <= index && there; i++) {
             there = cursor.next();
         }
-        return there && !cursor.isNull() && Values.booleanOf(cursor);
+        return there && !cursor.isNull() ? Optional.of(cursor) : Optional.empty();
     }
 
     /** The offset of what follows the performative. */

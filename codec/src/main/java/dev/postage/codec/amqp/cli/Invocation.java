@@ -25,7 +25,7 @@ final class Invocation {
 
     private final Arguments arguments;
     private final Command command;
-    private boolean allRight = true;
+    private int exitCode = Main.OK;
 
     private Invocation(Arguments arguments, Command command) {
         this.arguments = arguments;
@@ -69,8 +69,8 @@ final class Invocation {
         return new Arguments(words, 1, all, valued);
     }
 
-    /** Answers for all messages; false when one was not right and no object says so. */
-    boolean run(TextInput.Opener texts, InputStream standardInput, PrintStream out) throws IOException, UsageException {
+    /** Answers for all messages, and returns the exit code. */
+    int run(TextInput.Opener texts, InputStream standardInput, PrintStream out) throws IOException, UsageException {
         try (InputStream in = arguments.file().isEmpty()
                 ? new ByteArrayInputStream(standardInput.readAllBytes())
                 : Files.newInputStream(path(arguments.file()))) {
@@ -80,7 +80,7 @@ final class Invocation {
                 answer(in.readAllBytes(), out);
             }
         }
-        return allRight || arguments.has("--json");
+        return exitCode;
     }
 
     private static Path path(String file) throws UsageException {
@@ -151,7 +151,10 @@ final class Invocation {
 
     private void print(JsonObject answer, PrintStream out) {
         boolean right = JsonResults.isRight(answer);
-        allRight &= right;
+        int code = command.exitCode(answer, arguments.has("--json"));
+        if (code != Main.OK && exitCode != Main.BAD_MESSAGE) {
+            exitCode = code;
+        }
         if (arguments.has("--json")) {
             TextOutput.print(out, answer.toString());
         } else {

@@ -17,8 +17,9 @@ import java.util.Set;
 
 /** The entry point of {@code postage amqp}, which processes messages from a file or standard input. */
 public final class Main {
-    private static final int OK = 0;
-    private static final int BAD_MESSAGE = 1;
+    static final int OK = 0;
+    static final int BAD_MESSAGE = 1;
+    static final int NOT_VERIFIED = 4;
     private static final int FAILED = 1;
     private static final int BAD_USAGE = 2;
 
@@ -38,8 +39,8 @@ public final class Main {
             Reads FILE, or standard input if there is none. The input is one binary message. With --hex-lines it is any number
             of messages in hex: one per line, or as dumps from xxd, 'hexdump -C' or Wireshark.
             --json prints one JSON object per message.
-            exit code: 0 success, 1 invalid message (with --json, the object reports the error and the code is 0),
-                       2 invalid command line or unreadable file""";
+            exit code: 0 success, 1 invalid message or wrong checksum, 2 invalid command line or unreadable file,
+                       4 no checksum to verify. With --json, only a verification gives 1 for an invalid message""";
 
     private Main() {}
 
@@ -71,8 +72,8 @@ public final class Main {
      * @param words the command and its options
      * @param texts opens the input if it is text
      * @param in the input to read if no file is given
-     * @return the exit code: 0 for success, 1 for an invalid message, 2 for an invalid command line or an unreadable
-     *     file
+     * @return the exit code: 0 for success, 1 for an invalid message or a wrong checksum, 2 for an invalid command
+     *     line or an unreadable file, 4 if a message has no checksum to verify
      */
     public static int run(String[] words, TextInput.Opener texts, InputStream in, PrintStream out, PrintStream err) {
         if (words.length == 0
@@ -86,7 +87,7 @@ public final class Main {
             if (loss.isPresent()) {
                 throw new UsageException(loss.get());
             }
-            return Invocation.of(words).run(texts, in, out) ? OK : BAD_MESSAGE;
+            return Invocation.of(words).run(texts, in, out);
         } catch (UsageException e) {
             err.println("postage amqp: " + e.getMessage());
         } catch (NoSuchFileException e) {

@@ -130,11 +130,12 @@ final class MessageJson {
         while (cursor.next()) {
             Map<String, JsonValue> entry = new LinkedHashMap<>();
             key(cursor, kind, entry);
+            boolean secret = Credentials.isSecretName(cursor);
             cursor.next();
             if (kind == SectionKind.APPLICATION_PROPERTIES && isCompoundType(cursor.type())) {
                 values.note(Values.wrongType(cursor, "a simple type as an application property"));
             }
-            entry.putAll(values.typed(cursor).members());
+            entry.putAll((secret ? ValueJson.hidden(cursor) : values.typed(cursor)).members());
             shown.add(new JsonObject(entry));
         }
         members.put(kind.label(), new JsonArray(shown));
@@ -158,6 +159,7 @@ final class MessageJson {
 
     private void content() throws CodecException {
         List<JsonValue> content = new ArrayList<>();
+        boolean secret = Credentials.isTokenRequest(scan);
         Sections section = new Sections(scan);
         section.restartAtBody();
         Cursor cursor = new Cursor(scan.octets(), scan.limits().depth());
@@ -165,7 +167,7 @@ final class MessageJson {
             try {
                 cursor.at(section.valueOffset(), section.offset() + section.length());
                 cursor.check();
-                content.add(values.typed(cursor));
+                content.add(secret ? ValueJson.hidden(cursor) : values.typed(cursor));
             } catch (CodecException e) {
                 values.note(e);
             }

@@ -1,5 +1,6 @@
 package dev.postage.codec.amqp.cli;
 
+import java.util.Optional;
 import dev.postage.codec.amqp.type.AmqpType;
 import dev.postage.codec.amqp.wire.Cursor;
 import dev.postage.codec.amqp.wire.Values;
@@ -49,15 +50,25 @@ enum Performative {
 
     /** The performative of the descriptor that a cursor stands on, which is a number or a symbol. */
     static Performative of(Cursor descriptor) throws CodecException {
-        boolean symbolic = descriptor.type() == AmqpType.SYMBOL;
-        for (Performative each : values()) {
-            if (symbolic
-                    ? Values.text(descriptor).equals("amqp:" + each.label() + ":list")
-                    : Values.integral(descriptor) == each.code) {
-                return each;
+        return find(descriptor)
+                .orElseThrow(() -> new CodecException(descriptor.start(), "a performative", "an unknown descriptor"));
+    }
+
+    /** The same, or empty for any other descriptor. */
+    static Optional<Performative> find(Cursor descriptor) {
+        try {
+            boolean symbolic = descriptor.type() == AmqpType.SYMBOL;
+            for (Performative each : values()) {
+                if (symbolic
+                        ? Values.text(descriptor).equals("amqp:" + each.label() + ":list")
+                        : Values.integral(descriptor) == each.code) {
+                    return Optional.of(each);
+                }
             }
+            return Optional.empty();
+        } catch (CodecException neitherNumberNorSymbol) {
+            return Optional.empty();
         }
-        throw new CodecException(descriptor.start(), "a performative", "an unknown descriptor");
     }
 
     String label() {

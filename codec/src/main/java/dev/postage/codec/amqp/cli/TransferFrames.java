@@ -15,10 +15,14 @@ final class TransferFrames {
         }
         ByteArrayOutputStream message = new ByteArrayOutputStream();
         Octets in = new Octets(octets);
+        Frame first = transfer(in, 0);
         int at = 0;
         boolean more = true;
         while (more) {
             Frame frame = transfer(in, at);
+            if (!frame.continues(first)) {
+                throw new CodecException(at, "the frames of one message", "an aborted transfer, or one of another link");
+            }
             message.writeBytes(frame.payload());
             more = frame.isSet("more");
             at = frame.end();

@@ -1,5 +1,8 @@
 package dev.postage.codec.amqp.cli;
 
+import dev.postage.codec.amqp.type.AmqpType;
+import java.util.Iterator;
+import java.util.Optional;
 import dev.postage.codec.amqp.wire.Cursor;
 import dev.postage.codec.amqp.wire.Values;
 import dev.postage.codec.bytes.CodecException;
@@ -18,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Values as JSON. What cannot be decoded is shown in hex and noted. */
+/** Values as JSON, without their {@link Credentials}. What cannot be decoded is shown in hex and noted. */
 final class ValueJson {
     /** An array can claim any number of elements without octets; so many are shown. */
     private static final int MOST_ELEMENTS = 1000;
@@ -41,6 +44,18 @@ final class ValueJson {
             case DESCRIBED -> described(cursor, members);
             default -> members.put("value", plain(cursor));
         }
+        return new JsonObject(members);
+    }
+
+    /** Only the type of the value a cursor stands on. */
+    static JsonObject hidden(Cursor cursor) {
+        return withType(cursor.type(), new JsonString(Credentials.HIDDEN));
+    }
+
+    private static JsonObject withType(AmqpType type, JsonValue value) {
+        Map<String, JsonValue> members = new LinkedHashMap<>();
+        members.put("type", new JsonString(type.label()));
+        members.put("value", value);
         return new JsonObject(members);
     }
 
@@ -73,7 +88,7 @@ final class ValueJson {
             case CHAR -> new JsonString(Character.toString(Values.codePoint(cursor)));
             case TIMESTAMP -> JsonInteger.of(Values.timestamp(cursor));
             case UUID -> new JsonString(new UUID(Values.uuidHigh(cursor), Values.uuidLow(cursor)).toString());
-            case STRING, SYMBOL -> new JsonString(Values.text(cursor));
+            case STRING, SYMBOL -> new JsonString(Credentials.hiddenIn(Values.text(cursor)));
             default -> new JsonString(hex(cursor));
         };
     }
@@ -83,7 +98,8 @@ final class ValueJson {
     }
 
     private static String hex(Cursor cursor) {
-        return Hex.write(cursor.octets().copy(cursor.contentOffset(), cursor.contentLength()));
+        byte[] content = cursor.octets().copy(cursor.contentOffset(), cursor.contentLength());
+        return Credentials.areIn(content) ? Credentials.HIDDEN : Hex.write(content);
     }
 
     private JsonArray elements(Cursor cursor, int most) throws CodecException {
@@ -102,8 +118,9 @@ final class ValueJson {
         cursor.enter();
         while (cursor.next()) {
             JsonObject key = typed(cursor);
+            boolean secret = Credentials.isSecretName(cursor);
             cursor.next();
-            entries.add(JsonArray.of(key, typed(cursor)));
+            entries.add(JsonArray.of(key, secret ? hidden(cursor) : typed(cursor)));
         }
         cursor.leave();
         return new JsonArray(entries);
@@ -135,8 +152,24 @@ final class ValueJson {
         cursor.enter();
         cursor.next();
         members.put("descriptor", typed(cursor));
+        Optional<Performative> sasl = Performative.find(cursor).filter(Performative::isSasl);
         cursor.next();
-        members.put("value", typed(cursor));
+        members.put("value", sasl.isPresent() ? saslBody(sasl.get(), cursor) : typed(cursor));
         cursor.leave();
+    }
+
+    private JsonObject saslBody(Performative performative, Cursor cursor) throws CodecException {
+        if (cursor.type() != AmqpType.LIST) {
+            return hidden(cursor);
+        }
+        Iterator<String> names = performative.fields().iterator();
+        List<JsonValue> fields = new ArrayList<>();
+        cursor.enter();
+        while (cursor.next()) {
+            String name = names.hasNext() ? names.next() : "";
+            fields.add(cursor.isNull() || Credentials.isHarmlessInSasl(name, cursor) ? typed(cursor) : hidden(cursor));
+        }
+        cursor.leave();
+        return withType(AmqpType.LIST, new JsonArray(fields));
     }
 }

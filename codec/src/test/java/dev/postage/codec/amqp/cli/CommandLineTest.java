@@ -49,17 +49,27 @@ class CommandLineTest {
 
     @ParameterizedTest
     @CsvSource({
-        "005375a0026d31005378c11402a30c782d6f70742d6372632d333270e9261223, valid, 3911586339, 3911586339",
-        "005375a0026d30005378c11402a30c782d6f70742d6372632d333270e9261223, mismatch, 3911586339, 2652971701",
-        "005375a0026d31, unverified, null, null"
+        "005375a0026d31005378c11402a30c782d6f70742d6372632d333270e9261223, valid, 3911586339, 3911586339, 0",
+        "005375a0026d30005378c11402a30c782d6f70742d6372632d333270e9261223, mismatch, 3911586339, 2652971701, 1",
+        "005375a0026d31, unverified, null, null, 4"
     })
-    void tellsOfSums(String message, String state, String expected, String actual) throws Exception {
-        JsonObject answer = CommandLine.runLines(List.of(message), "checksum", "--verify", "--json", "--hex-lines")
-                .objects()
-                .get(0);
+    void tellsOfSums(String message, String state, String expected, String actual, int code) throws Exception {
+        CommandLine.Outcome json = CommandLine.runLines(List.of(message), "checksum", "--verify", "--json", "--hex-lines");
+        CommandLine.Outcome plain = CommandLine.runLines(List.of(message), "checksum", "--hex-lines");
+
+        assertThat(List.of(json.code(), plain.code())).containsOnly(code);
+        JsonObject answer = json.objects().get(0);
         assertThat(Vectors.text(answer, "state")).isEqualTo(state);
         assertThat(answer.members().get("expected")).hasToString(expected);
         assertThat(answer.members().get("actual")).hasToString(actual);
+    }
+
+    @Test
+    void anInvalidMessageFailsAVerificationWhateverFollows() {
+        List<String> messages = List.of("005375a0026d31", "005375a0", "005375a0026d31");
+
+        assertThat(CommandLine.runLines(messages, "checksum", "--verify", "--json", "--hex-lines").code())
+                .isEqualTo(1);
     }
 
     @Test

@@ -141,6 +141,29 @@ class GivenInputTest {
     }
 
     @Test
+    void aNewLinkInheritsNothingWithItsHandle() {
+        String attach = frame("02000001005312c00603a101624342", "");
+        String capture = frame(FIRST_TRANSFER, MESSAGE.substring(0, 12)) + attach + frame(TRANSFER, MESSAGE);
+
+        assertThat(runLines(capture, "inspect", "--hex-lines"))
+                .contains("message-id: string m")
+                .doesNotContain("error");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "another channel, 02000002005314c008054343a001014342",
+        "another handle, 02000001005314c00905520143a001014342",
+        "aborted, 02000001005314c00d0a4343a0010143424240404041"
+    })
+    void neverJoinsTransfersThatAreNotOneMessage(String kind, String second) {
+        String frames = frame(FIRST_TRANSFER, MESSAGE.substring(0, 12)) + frame(second, MESSAGE.substring(12));
+
+        assertThat(runLines(frames, "store", "--hex-lines")).as(kind).contains("the frames of one message");
+        assertThat(runLines(frames, "inspect", "--hex-lines")).as(kind).doesNotContain("message-id");
+    }
+
+    @Test
     void putsInterleavedMessagesOfACaptureTogether() {
         String onOtherChannel = frame(TRANSFER.replaceFirst("0001", "0002"), MESSAGE.replace("a1016d", "a1016e"));
         String capture = "414d515000010000"
