@@ -101,7 +101,7 @@ final class FlameCommand extends LaunchingCommand {
             arity = "2",
             paramLabel = "FILE",
             description =
-                    "Compare two .tree files, or two files of collapsed stacks from any profiler. To draw one, name it in place of a scenario.")
+                    "Compare two .tree files, .jfr recordings or files of collapsed stacks. To draw one, name it in place of a scenario.")
     private List<Path> compared = new ArrayList<>();
 
     @Option(

@@ -1,5 +1,8 @@
 package dev.postage.report.files;
 
+import java.util.zip.ZipException;
+import java.util.zip.GZIPInputStream;
+import java.io.EOFException;
 import dev.postage.codec.input.TextInput;
 import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
@@ -60,7 +63,20 @@ public final class TextFile {
      * @throws IOException if the file cannot be read or is too large
      */
     public static String read(Path file) throws IOException {
-        byte[] content = readAtMost(file, limitMb(System.getenv()));
+        return text(file, bytes(file));
+    }
+
+    /**
+     * The content, unpacked if the file's name ends in {@code .gz}.
+     *
+     * @throws IOException if the file cannot be read, or its content is too large
+     */
+    public static byte[] bytes(Path file) throws IOException {
+        return readAtMost(file, limitMb(System.getenv()));
+    }
+
+    /** The text in a file's content, as {@link #read} returns it. */
+    public static String text(Path file, byte[] content) throws IOException {
         try (TextInput in = open(new ByteArrayInputStream(content))) {
             return in.text();
         } catch (CharConversionException e) {
@@ -82,11 +98,14 @@ public final class TextFile {
         int limitBytes = limitMb * MB;
         if (Files.size(file) <= limitBytes) {
             // a pipe has no size
-            try (InputStream in = Files.newInputStream(file)) {
+            try (InputStream raw = Files.newInputStream(file);
+                    InputStream in = file.toString().endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
                 byte[] content = in.readNBytes(limitBytes + 1);
                 if (content.length <= limitBytes) {
                     return content;
                 }
+            } catch (ZipException | EOFException e) {
+                throw new IOException(file + " is not a complete gzip file. Copy or pack it again", e);
             }
         }
         throw new IOException(file + " is larger than the limit of " + limitMb + " MB. If it is the right file, set "

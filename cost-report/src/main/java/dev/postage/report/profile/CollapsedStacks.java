@@ -23,10 +23,19 @@ final class CollapsedStacks {
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,15}(\\.[0-9]{0,20})?");
 
     /**
-     * A class, a method, and perhaps parameters. async-profiler and perf append the kind of frame, as in {@code _[j]}.
+     * A class, a method, and perhaps its parameters or descriptor. A line, a bytecode index and the kind of frame may
+     * follow, as in {@code :12@3_[j]}.
      */
     private static final Pattern JAVA_METHOD =
-            Pattern.compile("((?:[\\w$./]*[./])?[A-Z][\\w$]*)(?:\\.|:::)(<?[\\w$]+>?)(\\([^()]*\\))?(?:_\\[\\w])?");
+            Pattern.compile("(?<class>(?:[\\w$./]*[./])?[A-Z][\\w$]*)(?:\\.|:::)(?<name><?[\\w$]+>?)"
+                    + "(?<signature>\\([^()]*\\)[\\w$/\\[|]*?)?(?::-?\\d+)?(?:@-?\\d+)?(?:_\\[\\w])?");
+
+    /** What a stack trace has in place of parameters. */
+    private static final Pattern SOURCE =
+            Pattern.compile("\\((?:[\\w$-]+\\.(?:java|kt|scala|groovy)|.*:-?\\d+|Native Method|Unknown Source)\\)");
+
+    /** A class in a descriptor. async-profiler now ends it with a bar, but used to keep the separator of frames. */
+    private static final Pattern DESCRIBED_CLASS = Pattern.compile("(?<=[()])(?:[BCDFIJSZ\\[]*+L[\\w$/]++;)++");
 
     private static final int LONGEST_METHOD = 1_000;
 
@@ -37,7 +46,7 @@ final class CollapsedStacks {
     private static final double MOST_ROUNDED = 0.01;
 
     private final CallTreeBuilder builder = new CallTreeBuilder();
-    private final Map<String, MethodKey> frames = new HashMap<>();
+    private final Map<String, MethodKey> methods = new HashMap<>();
 
     private CollapsedStacks() {}
 
@@ -96,8 +105,11 @@ final class CollapsedStacks {
 
     private void add(String stack, long value) {
         int call = -1;
-        for (String frame : stack.split(";", -1)) {
-            call = builder.call(call, frames.computeIfAbsent(frame, CollapsedStacks::method));
+        String frames = DESCRIBED_CLASS
+                .matcher(stack)
+                .replaceAll(classes -> Matcher.quoteReplacement(classes.group().replace(';', '|')));
+        for (String frame : frames.split(";", -1)) {
+            call = builder.call(call, methods.computeIfAbsent(frame, CollapsedStacks::method));
         }
         builder.add(call, new Counts(value, 0, 0));
     }
@@ -108,7 +120,9 @@ final class CollapsedStacks {
         if (frame.length() > LONGEST_METHOD || !java.matches()) {
             return new MethodKey(frame, "", "");
         }
+        String signature = java.group("signature");
+        boolean known = signature != null && !SOURCE.matcher(signature).matches();
         return new MethodKey(
-                java.group(1).replace('/', '.'), java.group(2), java.group(3) == null ? "(..)" : java.group(3));
+                java.group("class").replace('/', '.'), java.group("name"), known ? signature.replace('|', ';') : "(..)");
     }
 }

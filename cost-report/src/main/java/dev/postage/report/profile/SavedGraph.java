@@ -1,5 +1,9 @@
 package dev.postage.report.profile;
 
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.measure.timing.RecordedSamples;
+import dev.postage.report.measure.timing.ProfiledEvent;
+import java.util.Optional;
 import dev.postage.report.baseline.CallTreeFile;
 import dev.postage.report.baseline.StoredTree;
 import dev.postage.report.config.selection.UsageException;
@@ -17,8 +21,30 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws a saved call tree or a profiler's collapsed stacks, or the difference between two of one kind. */
+/** Draws a saved call tree or another tool's profile, or the difference between two of one kind. */
 public record SavedGraph(CallTreeGraph graph) {
+
+    /**
+     * The totals of another tool.
+     *
+     * @param event what a recording has sampled; collapsed stacks don't say
+     */
+    private record Profile(CallTree tree, Optional<ProfiledEvent> event) {
+        MetricId metric() {
+            return event.equals(Optional.of(ProfiledEvent.ALLOC)) ? Metric.BYTES : Metric.INSTRUCTIONS;
+        }
+
+        String unit() {
+            if (event.isEmpty()) {
+                return "counts";
+            }
+            return switch (event.get()) {
+                case CPU, WALL -> "samples";
+                case ALLOC -> "bytes";
+                case LOCK -> "nanoseconds";
+            };
+        }
+    }
 
     /**
      * Reads the files, and writes their graph.
@@ -28,48 +54,72 @@ public record SavedGraph(CallTreeGraph graph) {
      */
     public void draw(List<Path> names) throws IOException {
         List<StoredTree> trees = new ArrayList<>();
-        List<CallTree> stacks = new ArrayList<>();
+        List<Profile> profiles = new ArrayList<>();
         for (Path name : names) {
             Path file = graph.console().directory().resolve(name);
-            TextFile.parse(
-                    file,
-                    text -> isTree(file, text)
-                            ? trees.add(CallTreeFile.stored(file, text))
-                            : stacks.add(CollapsedStacks.parse(name, text)));
+            try {
+                read(name, file, trees, profiles);
+            } catch (OutOfMemoryError e) {
+                throw TextFile.tooLargeForHeap(file, e);
+            }
         }
-        if (stacks.isEmpty()) {
+        if (profiles.isEmpty()) {
             graph.drawStored(names, trees);
-        } else if (trees.isEmpty()) {
-            drawStacks(names, stacks);
+        } else if (trees.isEmpty() && profiles.getFirst().event().equals(profiles.getLast().event())) {
+            drawProfiles(names, profiles.getFirst(), profiles.getLast());
         } else {
-            throw new UsageException(
-                    "a call tree cannot be compared with collapsed stacks. Give two files of one kind");
+            throw new UsageException(names.getFirst() + " and " + names.getLast() + " do not count the same thing. Give"
+                    + " two call trees, two files of collapsed stacks, or two recordings of the same event");
         }
     }
 
-    private static boolean isTree(Path file, String text) {
-        return file.toString().endsWith(CallTreeFile.ENDING)
-                || text.lines().anyMatch(line -> line.startsWith("call-tree-version "));
+    private void read(Path name, Path file, List<StoredTree> trees, List<Profile> profiles) throws IOException {
+        byte[] content = TextFile.bytes(file);
+        if (RecordedSamples.areIn(content)) {
+            profiles.add(recording(name, content));
+            return;
+        }
+        String text = TextFile.text(file, content);
+        if (file.toString().endsWith(CallTreeFile.ENDING)
+                || text.lines().anyMatch(line -> line.startsWith("call-tree-version "))) {
+            trees.add(CallTreeFile.stored(file, text));
+        } else {
+            profiles.add(new Profile(CollapsedStacks.parse(name, text), Optional.empty()));
+        }
     }
 
-    private void drawStacks(List<Path> names, List<CallTree> stacks) throws IOException {
-        if (graph.metric() != Metric.INSTRUCTIONS || graph.output().format().isEmpty()) {
-            throw new UsageException("collapsed stacks have one number each, and no metrics. Leave out --metric, and"
-                    + " write another format than " + CallTreeFile.ENDING);
+    private Profile recording(Path name, byte[] content) throws IOException {
+        boolean bytes = graph.metric() == Metric.BYTES;
+        List<ProfiledEvent> events = bytes
+                ? List.of(ProfiledEvent.ALLOC)
+                : List.of(ProfiledEvent.CPU, ProfiledEvent.ALLOC, ProfiledEvent.LOCK);
+        RecordedSamples samples = RecordedSamples.of(name, content, events)
+                .orElseThrow(() -> new IOException(name + " is a Flight Recorder recording without samples of "
+                        + (bytes ? "allocations" : "Java code") + ". Record for longer, with settings=profile"));
+        return new Profile(samples.tree(), Optional.of(samples.event()));
+    }
+
+    private void drawProfiles(List<Path> names, Profile before, Profile after) throws IOException {
+        MetricId metric = after.metric();
+        if (graph.metric() != Metric.INSTRUCTIONS && graph.metric() != metric) {
+            throw new UsageException(names.getLast() + " does not have the metric " + graph.metric().label()
+                    + ". Leave out --metric");
         }
-        int last = names.size() - 1;
-        OwnFrames own = OwnFrames.guess(stacks);
+        if (graph.output().format().isEmpty()) {
+            throw new UsageException("only Postage's own counts can be saved as " + CallTreeFile.ENDING
+                    + ". Write another format, such as .html");
+        }
+        String name = names.getLast().toString();
+        OwnFrames own = OwnFrames.guess(List.of(before.tree(), after.tree()));
         FlameGraph flame = graph.output()
                 .showing(own, Owners.standard(), graph.byOwner())
-                .apply(FlameGraph.of(
-                        Caption.ofTotals(names.get(last).toString()), graph.metric(), 1, stacks.get(last)));
-        if (last > 0) {
-            flame = flame.comparedWith(
-                    new EarlierTree(names.getFirst().toString(), names.get(last).toString(), stacks.getFirst()));
+                .apply(FlameGraph.of(Caption.ofTotals(name, after.unit()), metric, 1, after.tree()));
+        if (names.size() > 1) {
+            flame = flame.comparedWith(new EarlierTree(names.getFirst().toString(), name, before.tree()));
         }
         graph.output().write(flame).ifPresent(graph.console()::note);
-        new LargestGrowth(graph.metric(), Owners.standard().with(own.code()))
-                .inTotals(stacks.getFirst(), stacks.get(last))
+        new LargestGrowth(metric, Owners.standard().with(own.code()))
+                .inTotals(before.tree(), after.tree())
                 .ifPresent(graph.console()::say);
     }
 }

@@ -1,5 +1,8 @@
 package dev.postage.report.profile;
 
+import java.util.zip.GZIPOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cli.TestConsole;
@@ -30,6 +33,8 @@ final class CollapsedStacksTest {
             strings = {
                 "shop.Till.main;shop.Till.add 100\n",
                 "shop/Till.main_[i];shop/Till.add_[j] 60\nshop/Till.main_[j];shop/Till.add_[j] 40",
+                "shop/Till.main:3_[i];shop/Till.add:7@2_[j] 60\nshop/Till.main@9;shop/Till.add:8 40",
+                "shop.Till.main(Till.java:3);shop.Till.add(Unknown Source) 100",
                 "\uFEFF# a comment\r\n\r\nshop.Till.main;shop.Till.add\t99.6 \r\n"
             })
     void profilersWriteTheSameStackInSeveralWays(String text) throws IOException {
@@ -39,6 +44,32 @@ final class CollapsedStacksTest {
                 .as(console::err)
                 .isZero();
         assertThat(folder.resolve("out.collapsed")).content().isEqualTo("shop.Till.main(..);shop.Till.add(..) 100\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {";", "|"})
+    void aDescriptorIsPartOfItsFrame(String endOfClass) throws IOException {
+        String stack = "shop/Till.main([Ljava/lang/String|)V_[i];shop/Till.add(ILshop/Item|J)Lshop/Item|_[j];"
+                + "shop/Till.name()Ljava/lang/String|;java/lang/String.trim()Ljava/lang/String| 5";
+        Files.writeString(folder.resolve("cpu.txt"), stack.replace("|", endOfClass));
+
+        assertThat(console.execute("flame", "cpu.txt", "-o", "out.collapsed")).isZero();
+        assertThat(folder.resolve("out.collapsed"))
+                .content()
+                .isEqualTo("shop.Till.main(String[]);shop.Till.add(int,Item,long);shop.Till.name();java.lang.String.trim() 5\n");
+    }
+
+    @Test
+    void unpacksAGzippedFile() throws IOException {
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(folder.resolve("cpu.txt.gz")))) {
+            out.write("Shop.main 7".getBytes(StandardCharsets.UTF_8));
+        }
+        Files.writeString(folder.resolve("plain.gz"), "Shop.main 7");
+
+        assertThat(console.execute("flame", "cpu.txt.gz", "-o", "out.collapsed")).isZero();
+        assertThat(folder.resolve("out.collapsed")).content().isEqualTo("Shop.main(..) 7\n");
+        assertThat(console.execute("flame", "plain.gz")).isEqualTo(1);
+        assertThat(console.err()).contains("plain.gz is not a complete gzip file");
     }
 
     @Test

@@ -16,8 +16,8 @@ public record Caption(String scenario, String unit, String jdk, List<String> not
     }
 
     /** The caption of another tool's profile, which says nothing about messages. */
-    public static Caption ofTotals(String name) {
-        return new Caption(name, "counts", "", List.of());
+    public static Caption ofTotals(String name, String unit) {
+        return new Caption(name, unit, "", List.of());
     }
 
     boolean isOfTotals() {

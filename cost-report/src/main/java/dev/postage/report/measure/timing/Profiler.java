@@ -131,7 +131,7 @@ public final class Profiler {
         do {
             AllocationTimeline run = run(warmUp.messages() + more);
             long fromNs = run.doneNs(warmUp.run(), more);
-            samples.add(new Recording(recording()), fromNs);
+            samples.add(Recording.read(recording()), fromNs);
             append(recording(), recording);
             long bytes = run.bytes() - warmUp.run().bytes();
             Window window = new Window(warmUp.messages(), more, run.endNs() - fromNs, bytes);
@@ -156,7 +156,7 @@ public final class Profiler {
         }
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             runner.run(plan, messages, options);
-            Optional<AllocationTimeline> timeline = AllocationTimeline.of(new Recording(flight()), threads);
+            Optional<AllocationTimeline> timeline = AllocationTimeline.of(Recording.read(flight()), threads);
             if (timeline.isPresent()) {
                 return timeline.get();
             }

@@ -15,10 +15,16 @@ import one.jfr.event.Event;
  *
  * <p>It uses {@code jfr-converter}, async-profiler's own reader, so that both profilers share one code path. That
  * reader does not validate a damaged file.
+ *
+ * @param file its name in messages
  */
-record Recording(Path file) {
-    private static final int SIGNATURE = 0x464c5200;
+record Recording(Path file, ByteBuffer content) {
+    static final int SIGNATURE = 0x464c5200;
     private static final int HEADER = 68;
+
+    static Recording read(Path file) throws IOException {
+        return new Recording(file, ByteBuffer.wrap(Files.readAllBytes(file)));
+    }
 
     /** Gets each event while the reader holds the constants it refers to. */
     @FunctionalInterface
@@ -30,12 +36,11 @@ record Recording(Path file) {
      * Visits all events in file order.
      *
      * @throws RecordingException if the recording is damaged
-     * @throws IOException if it cannot be read
      */
-    void forEach(Visitor visitor) throws IOException {
+    void forEach(Visitor visitor) throws RecordingException {
         requireWholeChunks();
         long events = 0;
-        try (JfrReader reader = new JfrReader(file.toString())) {
+        try (JfrReader reader = new JfrReader(content.duplicate())) {
             reader.registerEvent(ThreadAllocationEvent.NAME, ThreadAllocationEvent.class);
             for (Event event = reader.readEvent(); event != null; event = reader.readEvent()) {
                 visitor.visit(reader, event);
@@ -47,23 +52,20 @@ record Recording(Path file) {
         }
     }
 
-    private void requireWholeChunks() throws IOException {
-        try (SeekableByteChannel channel = Files.newByteChannel(file)) {
-            long start = 0;
-            do {
-                start += chunk(channel, start);
-            } while (start < channel.size());
-        }
+    private void requireWholeChunks() throws RecordingException {
+        int start = 0;
+        do {
+            start += chunk(start);
+        } while (start < content.limit());
     }
 
     /** The length of the chunk that begins there. */
-    private long chunk(SeekableByteChannel channel, long start) throws IOException {
-        long left = channel.size() - start;
+    private int chunk(int start) throws RecordingException {
+        int left = content.limit() - start;
         if (left < HEADER) {
             throw new RecordingException(file, start, "a truncated chunk header of " + left + " bytes");
         }
-        ByteBuffer header = ByteBuffer.allocate(HEADER);
-        new DataInputStream(Channels.newInputStream(channel.position(start))).readFully(header.array());
+        ByteBuffer header = content.slice(start, HEADER);
         if (header.getInt(0) != SIGNATURE) {
             throw new RecordingException(file, start, "no chunk signature");
         }
@@ -78,6 +80,6 @@ record Recording(Path file) {
                         file, start + place, "an offset of " + offset + " that points outside its chunk");
             }
         }
-        return length;
+        return (int) length;
     }
 }

@@ -58,7 +58,7 @@ final class AllocationTimelineTest {
             recording.dump(file);
         }
 
-        assertThat(AllocationTimeline.of(new Recording(file), new SampledThreads(ThreadFilter.standard())))
+        assertThat(AllocationTimeline.of(Recording.read(file), new SampledThreads(ThreadFilter.standard())))
                 .isEmpty();
     }
 }

@@ -28,7 +28,7 @@ final class RecordingTest {
         Path file = Files.write(folder.resolve("found.jfr"), content);
         long[] events = {0};
         Set<Integer> stacks = new HashSet<>();
-        new Recording(file).forEach((reader, event) -> {
+        Recording.read(file).forEach((reader, event) -> {
             if (stacks.add(event.stackTraceId)) {
                 StackFrames.path(reader, event.stackTraceId);
             }

@@ -31,7 +31,7 @@ final class SampleAggregatorTest {
     private Samples samples(ProfiledEvent event, ThreadFilter filter, long fromNs) throws IOException {
         Path file = Files.write(folder.resolve("hot.jfr"), recording());
         SampleAggregator samples = new SampleAggregator(event, new SampledThreads(filter));
-        samples.add(new Recording(file), fromNs);
+        samples.add(Recording.read(file), fromNs);
         return samples.samples();
     }
 
