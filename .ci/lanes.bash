@@ -4,9 +4,10 @@
 # Lanes start in this order. Short ones come last, where they fill the gaps. NAME-sample runs a part of the lane NAME.
 standard_set=(verify compare-sample cost-report-sample manual-sample frameworks-sample gradle-plugin-sample maven-plugin-sample
   junit-sample agent-21 agent-17-sample cost-report-17-sample agent-sample upgrades-sample calibration main-job proof alone-sample)
-full_set=(verify agent compare cost-report services manual fixtures junit upgrades gradle-plugin maven-plugin cost-report-17
+full_set=(verify agent compare cost-report services manual junit upgrades gradle-plugin maven-plugin cost-report-17-sample
   frameworks-sample unit distribution agent-21 agent-17-sample cost-report-21 jdk-17 calibration main-job proof alone)
-release_set=(arm examples frameworks frameworks-versions agent-17 wine jdk-27 release other-jdk main-job-17 main-job-27)
+release_set=(arm examples frameworks frameworks-versions fixtures compare-versions agent-17 cost-report-17 wine jdk-27 release
+  other-jdk main-job-17 main-job-27)
 
 # These depend on the clock, or must be exact at the first attempt, so each has the machine to itself.
 exclusive=(main-job proof main-job-17 main-job-27 alone alone-sample)
@@ -54,7 +55,8 @@ lane() {
       ;;
     cost-report) failsafe cost-report 25 ci "*IT,!*Upgrade*IT,!PeersIT,!Compare*IT,!${service_tests//,/,!}" ;;
     services) failsafe cost-report 25 ci "$service_tests" ;;
-    compare) failsafe cost-report 25 ci 'Compare*IT' ;;
+    compare) failsafe cost-report 25 ci 'Compare*IT,!CompareOldestGradleIT,!CompareKotlinIT' ;;
+    compare-versions) failsafe cost-report 25 ci CompareOldestGradleIT,CompareKotlinIT ;;
     compare-sample)
       sample cost-report CompareRulesIT CompareLambdasIT CompareGeneratedIT CompareCausesIT CompareAcceptedIT \
         'CompareRecountIT#aDeletedTest*' 'CompareHotIT#failsOneMore*' 'CompareHotIT#namesTheNewCall*' CompareStrictIT CompareEditedIT \
