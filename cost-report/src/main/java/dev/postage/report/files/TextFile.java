@@ -1,17 +1,17 @@
 package dev.postage.report.files;
 
-import java.util.zip.ZipException;
-import java.util.zip.GZIPInputStream;
-import java.io.EOFException;
 import dev.postage.codec.input.TextInput;
 import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.Charsets;
 import org.apache.commons.io.input.BOMInputStream;

@@ -123,6 +123,8 @@ final class CollapsedStacks {
         String signature = java.group("signature");
         boolean known = signature != null && !SOURCE.matcher(signature).matches();
         return new MethodKey(
-                java.group("class").replace('/', '.'), java.group("name"), known ? signature.replace('|', ';') : "(..)");
+                java.group("class").replace('/', '.'),
+                java.group("name"),
+                known ? signature.replace('|', ';') : "(..)");
     }
 }

@@ -1,13 +1,10 @@
 package dev.postage.report.profile;
 
-import dev.postage.report.cost.MetricId;
-import dev.postage.report.measure.timing.RecordedSamples;
-import dev.postage.report.measure.timing.ProfiledEvent;
-import java.util.Optional;
 import dev.postage.report.baseline.CallTreeFile;
 import dev.postage.report.baseline.StoredTree;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.document.flame.Caption;
 import dev.postage.report.document.flame.EarlierTree;
@@ -15,11 +12,14 @@ import dev.postage.report.document.flame.FlameGraph;
 import dev.postage.report.document.flame.LargestGrowth;
 import dev.postage.report.document.flame.OwnFrames;
 import dev.postage.report.files.TextFile;
+import dev.postage.report.measure.timing.ProfiledEvent;
+import dev.postage.report.measure.timing.RecordedSamples;
 import dev.postage.report.runs.CallTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Draws a saved call tree or another tool's profile, or the difference between two of one kind. */
 public record SavedGraph(CallTreeGraph graph) {
@@ -65,7 +65,8 @@ public record SavedGraph(CallTreeGraph graph) {
         }
         if (profiles.isEmpty()) {
             graph.drawStored(names, trees);
-        } else if (trees.isEmpty() && profiles.getFirst().event().equals(profiles.getLast().event())) {
+        } else if (trees.isEmpty()
+                && profiles.getFirst().event().equals(profiles.getLast().event())) {
             drawProfiles(names, profiles.getFirst(), profiles.getLast());
         } else {
             throw new UsageException(names.getFirst() + " and " + names.getLast() + " do not count the same thing. Give"
@@ -102,8 +103,8 @@ public record SavedGraph(CallTreeGraph graph) {
     private void drawProfiles(List<Path> names, Profile before, Profile after) throws IOException {
         MetricId metric = after.metric();
         if (graph.metric() != Metric.INSTRUCTIONS && graph.metric() != metric) {
-            throw new UsageException(names.getLast() + " does not have the metric " + graph.metric().label()
-                    + ". Leave out --metric");
+            throw new UsageException(names.getLast() + " does not have the metric "
+                    + graph.metric().label() + ". Leave out --metric");
         }
         if (graph.output().format().isEmpty()) {
             throw new UsageException("only Postage's own counts can be saved as " + CallTreeFile.ENDING

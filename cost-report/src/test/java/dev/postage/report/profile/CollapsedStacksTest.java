@@ -1,15 +1,15 @@
 package dev.postage.report.profile;
 
-import java.util.zip.GZIPOutputStream;
-import java.nio.charset.StandardCharsets;
-import java.io.OutputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cli.TestConsole;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +56,8 @@ final class CollapsedStacksTest {
         assertThat(console.execute("flame", "cpu.txt", "-o", "out.collapsed")).isZero();
         assertThat(folder.resolve("out.collapsed"))
                 .content()
-                .isEqualTo("shop.Till.main(String[]);shop.Till.add(int,Item,long);shop.Till.name();java.lang.String.trim() 5\n");
+                .isEqualTo(
+                        "shop.Till.main(String[]);shop.Till.add(int,Item,long);shop.Till.name();java.lang.String.trim() 5\n");
     }
 
     @Test
@@ -66,7 +67,8 @@ final class CollapsedStacksTest {
         }
         Files.writeString(folder.resolve("plain.gz"), "Shop.main 7");
 
-        assertThat(console.execute("flame", "cpu.txt.gz", "-o", "out.collapsed")).isZero();
+        assertThat(console.execute("flame", "cpu.txt.gz", "-o", "out.collapsed"))
+                .isZero();
         assertThat(folder.resolve("out.collapsed")).content().isEqualTo("Shop.main(..) 7\n");
         assertThat(console.execute("flame", "plain.gz")).isEqualTo(1);
         assertThat(console.err()).contains("plain.gz is not a complete gzip file");

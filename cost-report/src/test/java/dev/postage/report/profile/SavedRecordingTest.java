@@ -30,7 +30,10 @@ final class SavedRecordingTest {
     void drawsTheExecutionSamples() {
         assertThat(console.execute("flame", "hot.jfr", "-o", "out.collapsed")).isZero();
 
-        assertThat(folder.resolve("out.collapsed")).content().contains(".spins(long) ").doesNotContain("new byte[]");
+        assertThat(folder.resolve("out.collapsed"))
+                .content()
+                .contains(".spins(long) ")
+                .doesNotContain("new byte[]");
     }
 
     @Test
@@ -38,7 +41,10 @@ final class SavedRecordingTest {
         assertThat(console.execute("flame", "hot.jfr", "--metric", "bytes", "-o", "out.collapsed"))
                 .isZero();
 
-        assertThat(folder.resolve("out.collapsed")).content().contains(".allocates()").doesNotContain(".spins(long) ");
+        assertThat(folder.resolve("out.collapsed"))
+                .content()
+                .contains(".allocates()")
+                .doesNotContain(".spins(long) ");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.postage.codec.amqp.cli;
 
 import dev.postage.codec.amqp.Scan;
-import dev.postage.codec.amqp.type.AmqpType;
 import dev.postage.codec.amqp.wire.Cursor;
 import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.bytes.Octets;
@@ -16,7 +15,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** What one side of a connection has sent, as JSON: protocol headers, frames, and the messages in those. */
 final class CaptureJson {

@@ -1,6 +1,5 @@
 package dev.postage.codec.amqp.cli;
 
-import java.util.Locale;
 import dev.postage.codec.amqp.Checksum;
 import dev.postage.codec.amqp.ChecksumState;
 import dev.postage.codec.amqp.Scan;
@@ -13,6 +12,7 @@ import dev.postage.codec.json.JsonNull;
 import dev.postage.codec.json.JsonObject;
 import dev.postage.codec.json.JsonString;
 import dev.postage.codec.json.JsonValue;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -81,8 +81,8 @@ final class Credentials {
 
     /** Damage can move a password into any field of a SASL frame, so only those with the expected form are harmless. */
     static boolean isHarmlessInSasl(String field, Cursor value) {
-        boolean isMechanism =
-                value.type() == AmqpType.SYMBOL && MECHANISM.matcher(text(value)).matches();
+        boolean isMechanism = value.type() == AmqpType.SYMBOL
+                && MECHANISM.matcher(text(value)).matches();
         return switch (field) {
             case "sasl-server-mechanisms" -> isMechanism || value.type() == AmqpType.ARRAY;
             case "mechanism" -> isMechanism;

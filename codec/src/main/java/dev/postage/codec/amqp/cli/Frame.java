@@ -1,11 +1,11 @@
 package dev.postage.codec.amqp.cli;
 
-import java.util.Optional;
 import dev.postage.codec.amqp.type.AmqpType;
 import dev.postage.codec.amqp.wire.Cursor;
 import dev.postage.codec.amqp.wire.Values;
 import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.bytes.Octets;
+import java.util.Optional;
 
 /**
  * A frame, as a client's log or a capture shows it:

@@ -1,12 +1,12 @@
 package dev.postage.codec.amqp.cli;
 
-import java.util.Optional;
 import dev.postage.codec.amqp.type.AmqpType;
 import dev.postage.codec.amqp.wire.Cursor;
 import dev.postage.codec.amqp.wire.Values;
 import dev.postage.codec.bytes.CodecException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** What the body of a frame can begin with, according to sections 2.7 and 5.3.3 of AMQP 1.0. */
 enum Performative {

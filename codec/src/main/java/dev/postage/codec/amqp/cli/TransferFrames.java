@@ -21,7 +21,8 @@ final class TransferFrames {
         while (more) {
             Frame frame = transfer(in, at);
             if (!frame.continues(first)) {
-                throw new CodecException(at, "the frames of one message", "an aborted transfer, or one of another link");
+                throw new CodecException(
+                        at, "the frames of one message", "an aborted transfer, or one of another link");
             }
             message.writeBytes(frame.payload());
             more = frame.isSet("more");

@@ -1,8 +1,6 @@
 package dev.postage.codec.amqp.cli;
 
 import dev.postage.codec.amqp.type.AmqpType;
-import java.util.Iterator;
-import java.util.Optional;
 import dev.postage.codec.amqp.wire.Cursor;
 import dev.postage.codec.amqp.wire.Values;
 import dev.postage.codec.bytes.CodecException;
@@ -16,9 +14,11 @@ import dev.postage.codec.json.JsonString;
 import dev.postage.codec.json.JsonValue;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Values as JSON, without their {@link Credentials}. What cannot be decoded is shown in hex and noted. */

@@ -54,7 +54,8 @@ class CommandLineTest {
         "005375a0026d31, unverified, null, null, 4"
     })
     void tellsOfSums(String message, String state, String expected, String actual, int code) throws Exception {
-        CommandLine.Outcome json = CommandLine.runLines(List.of(message), "checksum", "--verify", "--json", "--hex-lines");
+        CommandLine.Outcome json =
+                CommandLine.runLines(List.of(message), "checksum", "--verify", "--json", "--hex-lines");
         CommandLine.Outcome plain = CommandLine.runLines(List.of(message), "checksum", "--hex-lines");
 
         assertThat(List.of(json.code(), plain.code())).containsOnly(code);
@@ -68,7 +69,8 @@ class CommandLineTest {
     void anInvalidMessageFailsAVerificationWhateverFollows() {
         List<String> messages = List.of("005375a0026d31", "005375a0", "005375a0026d31");
 
-        assertThat(CommandLine.runLines(messages, "checksum", "--verify", "--json", "--hex-lines").code())
+        assertThat(CommandLine.runLines(messages, "checksum", "--verify", "--json", "--hex-lines")
+                        .code())
                 .isEqualTo(1);
     }
 

@@ -75,7 +75,8 @@ class CredentialsTest {
 
     @Test
     void keepsALockToken() {
-        assertThat(inspect(map(symbol("x-opt-lock-token"), string("17")), "--value")).contains("string 17");
+        assertThat(inspect(map(symbol("x-opt-lock-token"), string("17")), "--value"))
+                .contains("string 17");
     }
 
     private static void assertHidden(String input, String... options) {

@@ -29,7 +29,8 @@ public record RecordedSamples(ProfiledEvent event, CallTree tree) {
     public static Optional<RecordedSamples> of(Path file, byte[] content, List<ProfiledEvent> events)
             throws IOException {
         for (ProfiledEvent event : events) {
-            SampleAggregator aggregator = new SampleAggregator(event, new SampledThreads(ThreadFilter.of(List.of("*"))));
+            SampleAggregator aggregator =
+                    new SampleAggregator(event, new SampledThreads(ThreadFilter.of(List.of("*"))));
             aggregator.add(new Recording(file, ByteBuffer.wrap(content)), Long.MIN_VALUE);
             SampledProfile.Samples samples = aggregator.samples();
             if (samples.shown() > 0) {
