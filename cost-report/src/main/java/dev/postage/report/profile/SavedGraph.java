@@ -102,7 +102,7 @@ public record SavedGraph(CallTreeGraph graph) {
 
     private void drawProfiles(List<Path> names, Profile before, Profile after) throws IOException {
         MetricId metric = after.metric();
-        if (graph.metric() != Metric.INSTRUCTIONS && graph.metric() != metric) {
+        if (graph.metric() != Metric.INSTRUCTIONS && !graph.metric().equals(metric)) {
             throw new UsageException(names.getLast() + " does not have the metric "
                     + graph.metric().label() + ". Leave out --metric");
         }
