@@ -100,8 +100,8 @@ final class FlameCommand extends LaunchingCommand {
             names = "--diff",
             arity = "2",
             paramLabel = "FILE",
-            description =
-                    "Compare two .tree files, .jfr recordings or files of collapsed stacks. To draw one, name it in place of a scenario.")
+            description = "Compare two .tree files, .jfr recordings or files of collapsed stacks."
+                    + " To draw one, name it in place of a scenario.")
     private List<Path> compared = new ArrayList<>();
 
     @Option(

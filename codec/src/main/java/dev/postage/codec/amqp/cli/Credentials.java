@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Recognises passwords and tokens by their place, name or form. People paste what {@code inspect} prints into bug reports. */
+/**
+ * Recognises passwords and tokens by their place, name or form. People paste what {@code inspect} prints into bug
+ * reports.
+ */
 final class Credentials {
     static final String HIDDEN = "***";
 
@@ -24,10 +27,10 @@ final class Credentials {
             Pattern.compile("\\P{Cntrl}{0,255}\\x00\\P{Cntrl}{2,255}\\x00\\P{Cntrl}{2,}");
 
     /** Not every token is a secret: Azure Service Bus identifies a delivery by its lock token. */
-    private static final Pattern SECRET_NAME = Pattern.compile(
-            "(?i)passw|secret|authorization|api.?key|access.?key|(^|access|auth|bearer|refresh|sas|security)[-_.]?token$");
+    private static final Pattern SECRET_NAME = Pattern.compile("(?i)passw|secret|authorization|api.?key|access.?key"
+            + "|(^|access|auth|bearer|refresh|sas|security)[-_.]?token$");
 
-    /** The nodes of claims-based security, and of RabbitMQ's management API, that take a token as the body of a message. */
+    /** The nodes of claims-based security and of RabbitMQ's management API, which take a token as a message's body. */
     private static final Set<String> TOKEN_NODES = Set.of("$cbs", "/auth/tokens");
 
     private static final Key OPERATION = Key.of("operation");

@@ -141,7 +141,7 @@ class GivenInputTest {
     }
 
     @Test
-    void aNewLinkInheritsNothingWithItsHandle() {
+    void aReusedHandleStartsANewMessage() {
         String attach = frame("02000001005312c00603a101624342", "");
         String capture = frame(FIRST_TRANSFER, MESSAGE.substring(0, 12)) + attach + frame(TRANSFER, MESSAGE);
 
