@@ -64,6 +64,15 @@ public final class ControlFlow {
                 == 2;
     }
 
+    /** The instructions that can follow one without an exception, on ways that take only the allowed ones. */
+    public Set<Integer> after(int instruction, Predicate<Integer> allowed) {
+        List<Integer> next = normal.getOrDefault(instruction, Set.of()).stream()
+                .filter(allowed)
+                .toList();
+        return ValueFlow.closure(
+                next, from -> normal.getOrDefault(from, Set.of()).stream().filter(allowed));
+    }
+
     /** The instructions that can leave a loop without an exception. */
     public List<Integer> exitsOf(Set<Integer> loop) {
         return loop.stream()

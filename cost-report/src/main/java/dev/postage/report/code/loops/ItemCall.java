@@ -11,8 +11,9 @@ import java.util.stream.Stream;
  *
  * @param certain whether it is of its kind, and is made for each item. No if it only matters to {@link LoopHistory}
  * @param tested whether a test has made it in that loop
+ * @param skippable whether it is conditional, or the loop can end before its last item
  */
-public record ItemCall(Use use, Route route, Answer certain, boolean tested) {
+public record ItemCall(Use use, Route route, Answer certain, boolean tested, boolean skippable) {
 
     /** The doubt about a look-up whose entities were loaded before. Such code already follows the usual advice. */
     public static final Answer PRELOADED =

@@ -133,7 +133,8 @@ public final class ItemCalls {
     }
 
     private static ItemCall moreCertain(ItemCall first, ItemCall other) {
-        return other.certain().equals(Answer.YES) && !first.certain().equals(Answer.YES) ? other : first;
+        boolean weaker = !first.certain().equals(Answer.YES) || (first.skippable() && !other.skippable());
+        return other.certain().equals(Answer.YES) && weaker ? other : first;
     }
 
     private ItemCall describe(CallChain chain, ItemLoops.Loop loop, Answer certain) {
@@ -149,7 +150,8 @@ public final class ItemCalls {
                 new ItemCall.Use(access.kind(), access.callee(), chain.subject(), statements),
                 new ItemCall.Route(home.family(), new Site(home, loop.at()).place(), placesOf(chain.sites()), mapper),
                 certain,
-                chain.unseen() == 0);
+                chain.unseen() == 0,
+                new Skips(loops).arePossible(chain, loop));
     }
 
     /** MapStruct generates a class from an interface, and may add helpers that the interface lacks. */

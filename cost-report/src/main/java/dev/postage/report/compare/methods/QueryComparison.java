@@ -48,6 +48,7 @@ public final class QueryComparison {
     private final Edits edits;
     private final List<String> atBase;
     private final ItemCalls calls;
+    private final Repeats repeats;
     private final BiPredicate<MethodKey, LineCost> ran;
 
     /** The main code of a commit. */
@@ -66,6 +67,7 @@ public final class QueryComparison {
     public QueryComparison(List<ReadPath> paths, List<TestCost> rows, Code now, Edits edits, List<String> atBase) {
         this.ran = (test, line) ->
                 rows.stream().filter(row -> row.method().equals(test)).anyMatch(row -> mayHaveRun(row, line));
+        this.repeats = new Repeats(rows);
         this.paths = paths;
         this.now = now;
         this.edits = edits;
@@ -112,7 +114,8 @@ public final class QueryComparison {
                                 loopChanged(call),
                                 changedLine(call).isPresent());
             }
-            answers.put(call, new QueryRules.LoopChange(call.certain(), isNew));
+            boolean guessed = isNew.possible() && call.skippable() && !repeats.wereSeen(call);
+            answers.put(call, new QueryRules.LoopChange(call.certain(), isNew, guessed));
         }
         answers.values().removeIf(change -> !change.answer().possible());
         return ItemCalls.innermost(List.copyOf(answers.keySet())).stream()

@@ -12,7 +12,8 @@ public final class QueryRules {
     public static final Rule<LoopChange> READ_FOR_EACH_ITEM = new Rule<>(
             "read for each item",
             "A change fails if a call is known to read, to be made for each item, and to be new. If one of the three"
-                    + " is unknown, it gets a notice.",
+                    + " is unknown, it gets a notice. So does a read that the loop may skip, unless a"
+                    + " test saw it repeat.",
             it -> it.answer().equals(Answer.YES));
 
     public static final Rule<Rewrite> LOST_CONDITION = new Rule<>(
@@ -23,15 +24,21 @@ public final class QueryRules {
                     && count("where", it.now) == 0
                     && count("on|having", it.now) <= count("on|having", it.before));
 
+    private static final Answer MAY_NOT_REPEAT =
+            Answer.unknown("whether it repeats, because the loop may skip it and no test ran it twice in one call");
+
     /**
      * A read that a loop may make.
      *
      * @param repeatedRead whether the call reads, and is made for each item
+     * @param guessed whether the loop may skip the read, and no test saw it repeat
      */
-    public record LoopChange(Answer repeatedRead, Answer isNew) {
+    public record LoopChange(Answer repeatedRead, Answer isNew, boolean guessed) {
         /** The answer to all three questions. */
         public Answer answer() {
-            return repeatedRead.and(isNew);
+            Answer answer = repeatedRead.and(isNew);
+            // as a second doubt, this would hide the loop
+            return guessed && answer.equals(Answer.YES) ? MAY_NOT_REPEAT : answer;
         }
     }
 

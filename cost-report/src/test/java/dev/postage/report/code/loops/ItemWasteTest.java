@@ -72,7 +72,8 @@ final class ItemWasteTest {
                 new ItemCall.Use(kind, "Store.get", "", seen),
                 new ItemCall.Route("shop.Orders#list", LOOP, List.of(LOOP, READER), Optional.empty()),
                 Answer.YES,
-                true);
+                /* tested= */ true,
+                /* skippable= */ false);
         return ItemWaste.of(call, Answer.YES);
     }
 

@@ -323,6 +323,22 @@ final class QueryComparisonTest {
                 .containsExactly(cause);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 1, false", "3, 3, false", "1, 2, true", "3, 9, true"})
+    void aReadThatTheLoopMaySkipFailsOnlyIfATestSawItRepeat(long calls, long statements, boolean fails)
+            throws Exception {
+        String source =
+                SHOP.formatted("void run(List<Integer> ids) { [[|for (int id : ids) if (weight(id) > 0) break;]] }");
+        SampleSuite suite = new SampleSuite()
+                .source("Shop", "class Shop { void run() {} }")
+                .row("ShopTest.runs", calls, 100, "Shop.run")
+                .statement("ShopTest.runs", "select grams from jar where id = ?", statements);
+
+        assertThat(withTests(source, suite, suite, /* strict= */ false))
+                .map(QueryFinding::fails)
+                .containsExactly(fails);
+    }
+
     private static SampleSuite request(String method, String sql, long times) {
         return new SampleSuite()
                 .source("Shop", "class Shop { void open() {} void run() {} void query() {} }")

@@ -19,10 +19,19 @@ final class QueryRulesTest {
         "whether it reads, whether it is new, no"
     })
     void failsOnlyWhatIsCertainAndNamesALoneDoubt(String repeatedRead, String isNew, String expected) {
-        LoopChange change = new LoopChange(answer(repeatedRead), answer(isNew));
+        LoopChange change = new LoopChange(answer(repeatedRead), answer(isNew), /* guessed= */ false);
 
         assertThat(change.answer()).isEqualTo(answer(expected));
         assertThat(QueryRules.READ_FOR_EACH_ITEM.appliesTo(change)).isEqualTo(expected.equals("yes"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"yes, whether it repeats", "whether it reads, whether it reads"})
+    void aGuessIsANoticeAndHidesNoOther(String repeatedRead, String doubt) {
+        LoopChange change = new LoopChange(answer(repeatedRead), Answer.YES, /* guessed= */ true);
+
+        assertThat(change.answer().doubt().orElseThrow()).startsWith(doubt);
+        assertThat(QueryRules.READ_FOR_EACH_ITEM.appliesTo(change)).isFalse();
     }
 
     private static Answer answer(String word) {
