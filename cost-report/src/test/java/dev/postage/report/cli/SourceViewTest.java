@@ -63,6 +63,41 @@ final class SourceViewTest {
     }
 
     @Test
+    void quotesOnlyFilesThatGitTracks() throws Exception {
+        git(folder, "init");
+        assertThat(page(Map.of(), "report"))
+                .contains("among the files that Git tracks", "Keep a Pattern.")
+                .doesNotContain("airmail");
+
+        git(folder, "add", source.toString());
+        assertThat(page(Map.of("CI", "true"), "report")).contains("airmail");
+
+        Files.createSymbolicLink(source, Files.move(source, folder.resolve("private.txt")));
+        assertThat(page(Map.of(), "report")).doesNotContain("airmail");
+    }
+
+    @Test
+    void doesNotQuoteARepositoryInsideItsOwn() throws Exception {
+        git(folder, "init");
+        git(source.getParent(), "init");
+        git(source.getParent(), "add", ".");
+
+        assertThat(page(Map.of(), "report")).doesNotContain("airmail");
+    }
+
+    @Test
+    void aBuildServerQuotesNothingWithoutARepository() throws IOException {
+        assertThat(page(Map.of("CI", "true"), "report")).doesNotContain("airmail");
+    }
+
+    private static void git(Path directory, String... words) throws Exception {
+        ProcessBuilder git = new ProcessBuilder("git").directory(directory.toFile());
+        git.command().addAll(List.of(words));
+        git.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
+        assertThat(git.start().waitFor()).isZero();
+    }
+
+    @Test
     void theOptionOrTheVariableLeavesOutOnlyTheText() throws IOException {
         for (String command : List.of("report", "merge")) {
             assertThat(page(Map.of(), command)).contains("airmail");

@@ -53,6 +53,11 @@ public final class SourceFiles {
         this.maxFolders = project.isPresent() ? Integer.MAX_VALUE : MAX_FOLDERS_WITHOUT_PROJECT;
     }
 
+    /** The folder that all paths start from. */
+    public Path root() {
+        return root;
+    }
+
     /**
      * The path from the root of the repository, with forward slashes. Empty if no file fits, or if several fit equally well.
      *

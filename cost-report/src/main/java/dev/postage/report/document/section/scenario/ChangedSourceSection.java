@@ -66,7 +66,8 @@ public record ChangedSourceSection(Result report, Optional<Function<String, List
         String change = ChangedMethodWords.isSame(cost)
                 ? "the same number of instructions"
                 : new ChangedMethodWords(method).change(cost);
-        String missing = "The source is not shown: the measured version of " + file + " was not found.";
+        String missing = "The source is not shown: the measured version of " + file
+                + " was not found among the files that Git tracks.";
         return new Listings.Listing(
                 className,
                 id,

@@ -176,7 +176,7 @@ public final class SourceSection {
                 .problem()
                 .orElse(method.file()
                         + (candidates.isEmpty()
-                                ? " was not found. Write the report in the folder of its project."
+                                ? " was not found among the files that Git tracks. Write the report in its repository."
                                 : " has changed since the measurement. Measure again, or check out that version."));
         Stream<Integer> executed = method.lines().stream().map(MethodLines.Line::line);
         Map<Integer, Listings.Row> rows = MethodExcerpt.rows(method.className(), method.method(), executed, text);
