@@ -117,6 +117,11 @@ public final class ConfigurationStarter {
             console.say("Values that could be secrets were left out. First export " + String.join(", ", variables)
                     + ", or write the harmless ones into the file.");
         }
+        List<String> doubtful = starter.doubtful();
+        if (!doubtful.isEmpty()) {
+            console.say("Before you commit, check that these are not passwords: " + String.join(", ", doubtful)
+                    + ". To read one from a variable, write {env:NAME} in its place.");
+        }
         return ExitCode.WITHIN_LIMITS.code();
     }
 

@@ -122,14 +122,17 @@ public final class Secrets {
 
     /** Whether a value could be a secret, or an address that does not belong in a committed file. The name is empty if it has none. */
     public boolean isSecret(String name, String value) {
-        if (value.isBlank()
-                || value.equals(ScenarioPlan.SIZE)
-                || Redaction.value(name, value).equals(value)
-                || isFile(value)) {
-            return false;
-        }
-        return Redaction.suggestsSecret(name)
-                || !PLAIN.matcher(QueueName.removedFrom(value)).matches();
+        return isUnknown(name, value)
+                && (Redaction.suggestsSecret(name)
+                        || !PLAIN.matcher(QueueName.removedFrom(value)).matches());
+    }
+
+    /** Whether a value is not known to be harmless. Unlike {@link #isSecret}, this holds for a short word too. */
+    public boolean isUnknown(String name, String value) {
+        return !value.isBlank()
+                && !value.equals(ScenarioPlan.SIZE)
+                && !Redaction.value(name, value).equals(value)
+                && !isFile(value);
     }
 
     /** The text without the secrets that were found. */

@@ -9,8 +9,10 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Secrets;
 import dev.postage.report.launch.Sizes;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** A program's settings for a file that will be committed: environment variables take the place of possible {@link Secrets}. */
@@ -18,9 +20,13 @@ final class SecretVariables {
     /** The number of messages, their size and the port differ between runs, so they stay in the file. */
     private static final Pattern AROUND_PLACEHOLDERS = Pattern.compile("(?=\\{(n|size|port)})|(?<=\\{(n|size|port)})");
 
+    /** Starts like a word, unlike an option or a placeholder. */
+    private static final Pattern WORD = Pattern.compile("[./]?\\w");
+
     private final Secrets secrets;
     private final String size;
     private final List<String> names = new ArrayList<>();
+    private final Set<String> doubtful = new LinkedHashSet<>();
     private final List<String> environment = new ArrayList<>();
     private final List<String> options = new ArrayList<>();
     private final List<String> arguments = new ArrayList<>();
@@ -43,6 +49,11 @@ final class SecretVariables {
         return names;
     }
 
+    /** The settings that keep a word which could be a password. It names no value, because it is printed. */
+    List<String> doubtful() {
+        return List.copyOf(doubtful);
+    }
+
     List<String> environment() {
         return environment;
     }
@@ -57,7 +68,13 @@ final class SecretVariables {
 
     /** A command or URL, or a variable in place of all of it: replacing only the secret would depend on how it is quoted. */
     String command(String key, String text) {
-        return CommandSecrets.areIn(text) ? "{env:" + newName(key) + "}" : text;
+        if (CommandSecrets.areIn(text)) {
+            return "{env:" + newName(key) + "}";
+        }
+        if (text.contains(" ")) {
+            doubtful.add("'" + key + "'");
+        }
+        return text;
     }
 
     private String variable(String name, String value) {
@@ -76,14 +93,24 @@ final class SecretVariables {
                                 .replace(ScenarioPlan.DELIVERIES, "1")
                                 .replace(ScenarioPlan.SIZE, size)
                                 .replace(Load.PORT, "1"))) {
+            noteIfDoubtful(word.name(), word.value());
             return word.prefix() + word.value();
         }
         StringBuilder text = new StringBuilder(word.prefix());
         for (String part : AROUND_PLACEHOLDERS.split(word.value(), -1)) {
             boolean secret = !AROUND_PLACEHOLDERS.matcher(part).find() && secrets.isSecret(word.name(), part);
+            if (!secret) {
+                noteIfDoubtful(word.name(), part);
+            }
             text.append(secret ? "{env:" + newName(word.name()) + "}" : part);
         }
         return text.toString();
+    }
+
+    private void noteIfDoubtful(String name, String value) {
+        if (WORD.matcher(value).lookingAt() && secrets.isUnknown(name, value)) {
+            doubtful.add(name.isEmpty() ? "argument " + (arguments.size() + 1) : name);
+        }
     }
 
     /** {@code -Ddb.password} becomes {@code APP_DB_PASSWORD}. The prefix avoids the shell's own variables, such as {@code USER}. */

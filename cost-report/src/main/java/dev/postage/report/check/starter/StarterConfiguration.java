@@ -100,9 +100,18 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
 
     /** The variables that the file refers to in place of possible secrets. */
     public List<String> variables() {
+        return settings().names();
+    }
+
+    /** The settings in which the file keeps a word that could be a password. */
+    public List<String> doubtful() {
+        return settings().doubtful();
+    }
+
+    private SecretVariables settings() {
         SecretVariables settings = new SecretVariables(plan.program(), plan.sizes());
         var _ = load(settings);
-        return settings.names();
+        return settings;
     }
 
     private List<String> load(SecretVariables settings) {

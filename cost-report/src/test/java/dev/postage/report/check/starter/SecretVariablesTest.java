@@ -29,6 +29,18 @@ final class SecretVariablesTest {
     }
 
     @Test
+    void namesTheSettingsThatKeepAWordWhichCouldBeAPassword(@TempDir Path folder) {
+        String words = "-Xmx2g -Dphrase=freedom -Dfast=true -cp . Shop {n} dragon 20 --quiet --user ann . {env:KEY}";
+        SecretVariables settings = new SecretVariables(
+                new Program(List.of(words.split(" ")), folder, Inputs.of(List.of("WORD=tiger"), Optional.empty())),
+                Sizes.NONE);
+
+        assertThat(settings.command("ready", "8080")).isEqualTo("8080");
+        assertThat(settings.command("load", "./load {n} dragon")).isEqualTo("./load {n} dragon");
+        assertThat(settings.doubtful()).containsExactly("WORD", "-Dphrase", "argument 2", "--user", "'load'");
+    }
+
+    @Test
     void keepsThePortAndReplacesALoadWithASecret() {
         SecretVariables settings = new SecretVariables(
                 new Program(List.of("-Dport={port}", "-jar", "a.jar", "--server.port={port}"), Path.of("")),
