@@ -33,6 +33,7 @@ public record Console(
 
     public Console {
         environment = Map.copyOf(environment);
+        progress.quoteOn(streams.err);
     }
 
     /**

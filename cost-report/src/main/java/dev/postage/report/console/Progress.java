@@ -48,6 +48,7 @@ public final class Progress implements Steps {
     private String detail = "";
     private Duration due = FIRST_INTERVAL;
     private int quoted;
+    private volatile Optional<PrintStream> err = Optional.empty();
 
     /** The width of the updating line that is on the terminal, or 0. */
     private int drawn;
@@ -109,6 +110,20 @@ public final class Progress implements Steps {
     @Override
     public synchronized void detail(String text) {
         detail = text;
+    }
+
+    /** Sets the stream for quotes, which are shown even if progress is off. */
+    void quoteOn(PrintStream stream) {
+        err = Optional.of(stream);
+    }
+
+    /** Not synchronized, because the stream takes its own lock before this one. */
+    @Override
+    public void quote(String heading, String text) {
+        err.ifPresent(stream -> {
+            stream.println(GitHubAnnotations.withoutCommands(PlainText.printable(heading)));
+            Console.quote(stream, List.of(GitHubAnnotations.withoutCommands(PlainText.printable(text))));
+        });
     }
 
     /**

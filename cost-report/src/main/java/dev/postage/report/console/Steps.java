@@ -10,4 +10,7 @@ public interface Steps {
 
     /** How far the current step has come: {@code 120 tests done}. */
     void detail(String text);
+
+    /** Something has failed, and has said this. The text may hold secrets, so it must reach no file. */
+    default void quote(String heading, String text) {}
 }

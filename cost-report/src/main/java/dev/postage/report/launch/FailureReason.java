@@ -25,7 +25,8 @@ public final class FailureReason {
     private static final Pattern EXCEPTION = Pattern.compile(
             "^(?:Exception in thread \".*?\" |Caused by: |(?=\\w+\\.))((?:\\w+\\.)*[\\w$]+(?:Exception|Error))(?::|$)");
 
-    private static final String SEE_OUTPUT = "see its output in the log";
+    /** Takes the place of the output in a report. */
+    public static final String SEE_OUTPUT = "see its output in the log";
 
     private FailureReason() {}
 

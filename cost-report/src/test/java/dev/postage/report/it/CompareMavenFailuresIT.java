@@ -53,7 +53,9 @@ final class CompareMavenFailuresIT {
                 .err();
 
         assertThat(err)
-                .contains("the working tree does not build: tool/src/main/java/Broken.java:[1,16] cannot find symbol");
+                .contains(
+                        "the working tree does not build: it has an error at tool/src/main/java/Broken.java:1;",
+                        "| tool/src/main/java/Broken.java:[1,16] cannot find symbol");
         assertThat(ShopProject.logNamedIn(err))
                 .contains("COMPILATION ERROR", "db.password")
                 .doesNotContain("hunter2");

@@ -45,6 +45,7 @@ final class CompareSecretsIT {
     private static Path folder;
 
     private static String out;
+    private static String err;
 
     @BeforeAll
     static void compare() throws Exception {
@@ -64,27 +65,28 @@ final class CompareSecretsIT {
         // the log of the build stays, so it must not be in the folder that has to end up empty
         List<String> options = List.of("-Djava.io.tmpdir=" + folder);
 
-        out = CommandLineProcess.startIn(
+        CommandLineRun run = CommandLineProcess.startIn(
                         folder.resolve("shop/tool"), folder, options, variables, List.of(command.split(" ")))
-                .ends(1)
-                .out();
+                .ends(1);
+        out = run.out();
+        err = run.err();
     }
 
     @Test
     void publishesNoSecret() throws IOException {
         assertThat(folder.resolve("json"))
                 .content()
-                .contains("posts -- to https://chat.example.invalid/***", "AssertionFailedError: *** *** ==>");
+                .contains("posts -- to https://chat.example.invalid/***", "AssertionFailedError; see its message");
         for (String file : List.of("json", "markdown", "page.html", "summary.md")) {
             assertThat(Files.readString(folder.resolve(file)))
                     .contains("pays")
-                    .doesNotContain("w3Jd8nQ5xT1b", "horse", "Zk4pR7vB2m", "hunter2");
+                    .doesNotContain("w3Jd8nQ5xT1b", "horse", "Zk4pR7vB2m", "hunter2", "turquoise");
         }
     }
 
     @Test
     void showsAnIncludedFileWithoutItsSecrets() throws IOException {
-        assertThat(List.of(out, ShopProject.logNamedIn(out)))
+        assertThat(List.of(err, ShopProject.logNamedIn(out)))
                 .allSatisfy(text -> assertThat(text).contains("turquoise").doesNotContain("hunter2"));
     }
 

@@ -122,7 +122,8 @@ final class CompareSelectionIT {
 
         BuildResult result = build(shop, ALL_TESTS, _ -> {}, "--tests", "*TillTest");
 
-        assertThat(result.breakdown()).hasValue("tool/src/main/java/Broken.java:1: error: cannot find symbol");
+        assertThat(result.breakdown())
+                .hasValue("it has an error at tool/src/main/java/Broken.java:1; see its output in the log");
         assertThat(result.outcomes()).extracting(Outcome::className).containsExactly("app.TillTest");
     }
 

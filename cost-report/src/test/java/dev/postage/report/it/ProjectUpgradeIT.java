@@ -244,7 +244,7 @@ final class ProjectUpgradeIT {
         String out = shop.postage("upgrade", "--base", "HEAD", "--tests", "--strict")
                 .ends(1)
                 .out();
-        assertThat(out).contains("TillTest.adds", "1 fail", "NewTest.hangs: the test fails: ", "timed out after 100");
+        assertThat(out).contains("TillTest.adds", "1 fail", "NewTest.hangs: the test fails: ", "TestTimedOutException");
     }
 
     /** A project without scenarios, whose test costs more than at its commit. */

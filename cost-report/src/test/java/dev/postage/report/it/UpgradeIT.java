@@ -282,7 +282,7 @@ final class UpgradeIT {
             assertThat(run.ends(1).err())
                     .contains("cannot resolve")
                     .contains("503")
-                    .hasLineCount(1);
+                    .hasLineCount(2);
         } finally {
             repository.stop(0);
         }

@@ -5,6 +5,7 @@ import dev.postage.report.code.loops.DataMappings;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.files.ResourceFile;
 import dev.postage.report.files.libraries.Jar;
+import dev.postage.report.launch.FailureReason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,11 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What one run of a build reported. Modules go by their names, and no text contains a secret.
+ * What one run of a build reported. Modules go by their names. The messages of tests and the output of failures may
+ * hold secrets that Postage does not know, so only the terminal shows them, and a report gets their {@code reason()}.
  *
  * @param modules the modules that the run built, or tried to
  * @param unreached the modules whose tests were skipped, because the change cannot reach them
@@ -34,6 +37,15 @@ public record BuildResult(
 
     /** A jar in Gradle's cache, or in a Maven repository, whose folders end with the artifact and its version. */
     private static final Pattern DOWNLOAD = Pattern.compile(".*/modules-2/.*|.*/([^/]+)/([^/]+)/\\1-\\2[^/]*\\.jar");
+
+    private static final Pattern EXCEPTION = Pattern.compile("((?:\\w+\\.)+[A-Z][\\w$]*)(?::|$)");
+
+    /** The start of a compiler's error. */
+    private static final Pattern SOURCE_LINE =
+            Pattern.compile("(?:e: )?([\\w./\\\\$-]+\\.(?:java|kt|groovy|scala)):[ \\[(]*(\\d+)");
+
+    /** The start of Maven's error, as {@code maven-jar-plugin:3.5.0:jar (default-jar)}. */
+    private static final Pattern PLUGIN = Pattern.compile("([\\w.-]+):[\\w.-]+:[\\w-]+ \\(");
 
     /** How a test ended. Disabled and aborted tests are skipped. */
     public enum Status {
@@ -61,17 +73,47 @@ public record BuildResult(
         }
 
         /** The first line of its message, without the line break with which AssertJ and Mockito begin theirs. */
+        public String firstLine() {
+            return message.replaceFirst(":\\s+", ": ")
+                    .strip()
+                    .lines()
+                    .findFirst()
+                    .orElse("");
+        }
+
+        /** The class of its exception, which is all that a report may say about a failure. */
         public Optional<String> reason() {
-            return message.replaceFirst(":\\s+", ": ").strip().lines().findFirst();
+            Matcher exception = EXCEPTION.matcher(firstLine());
+            return exception.lookingAt() ? Optional.of(exception.group(1)) : Optional.empty();
+        }
+
+        /** Its {@link #reason}, and where to find the rest. */
+        public String description() {
+            return reason().orElse("an error") + "; see its message in the log";
         }
     }
 
     /**
      * Why a module has no complete results.
      *
+     * @param output what the build said about it
      * @param inTests true if a test JVM broke down, and false if another step of the build failed
      */
-    public record Failure(String reason, boolean inTests) {}
+    public record Failure(String output, boolean inTests) {
+
+        /** For reports: the source line, plugin or exception that the output names, or else the agent's error. */
+        public String reason() {
+            Matcher source = SOURCE_LINE.matcher(output);
+            Matcher plugin = PLUGIN.matcher(output);
+            if (source.lookingAt()) {
+                return "it has an error at " + source.group(1) + ":" + source.group(2) + "; "
+                        + FailureReason.SEE_OUTPUT;
+            } else if (plugin.lookingAt()) {
+                return plugin.group(1) + " failed; " + FailureReason.SEE_OUTPUT;
+            }
+            return FailureReason.of(List.of(output));
+        }
+    }
 
     /** How the tests of all modules ended. */
     public List<Outcome> outcomes() {

@@ -30,6 +30,7 @@ public final class Checkout implements Builds {
     private final CommitFolders folders;
     private final Build build;
     private final Steps steps;
+    private final FailureQuotes quotes;
     private final Map<Commit, BuildResult> builds = new HashMap<>();
     private final Set<Commit> mixed = new HashSet<>();
     private final Map<Commit, BuildResult> inPlace = new HashMap<>();
@@ -52,6 +53,7 @@ public final class Checkout implements Builds {
                 new Build.Invocation(repository.prefix(), options.build().arguments(), options.goesBeyondTests());
         this.build = new Build(root, folder, invocation, cleanup, steps);
         this.steps = steps;
+        this.quotes = new FailureQuotes(steps);
     }
 
     /** From now on, skips the modules that the difference between two commits cannot reach. */
@@ -78,7 +80,10 @@ public final class Checkout implements Builds {
         return agent -> {
             Optional<InPlaceBuild.Attempt> attempt =
                     build.runInPlace(new WorkingTree(repository.root(), root, own), agent, ++runs);
-            attempt.ifPresent(run -> inPlace.put(commit, run.result()));
+            attempt.ifPresent(run -> {
+                inPlace.put(commit, run.result());
+                quotes.show(commit.name(), run.result(), /* withTests= */ true);
+            });
             steps.step("reading the counts of " + commit.name());
             return attempt;
         };
@@ -143,6 +148,7 @@ public final class Checkout implements Builds {
             steps.step(testing);
             result = mixed.contains(commit) ? build.runMixed(tests, testing) : build.runAgain(tests, testing);
         }
+        quotes.show(commit.name(), result, !mixed.contains(commit));
         if (tests.agent().isPresent()) {
             steps.step("reading the counts of " + commit.name());
         }

@@ -89,6 +89,6 @@ record MissingResultCheck(List<Result> results, List<Outcome> outcomes, Optional
     }
 
     private static String fails(Outcome outcome) {
-        return "the test fails: " + outcome.reason().orElse("the build gives no reason");
+        return "the test fails: " + outcome.description();
     }
 }

@@ -94,7 +94,7 @@ record Runaways(SavedSuites base, Set<String> ownClasses) {
                     .filter(BuildResult.Outcome::stopped)
                     .map(BuildResult.Outcome::message)
                     .collect(Collectors.joining("\n"));
-            boolean full = failure.reason().matches(".*(OutOfMemoryError|Java heap space).*");
+            boolean full = failure.output().matches(".*(OutOfMemoryError|Java heap space).*");
             if (failure.inTests() && (full || !threads.isEmpty())) {
                 String problem = full ? FILLS_HEAP : "never ends";
                 List<ReportedTest> running = base.tests().ran().stream()

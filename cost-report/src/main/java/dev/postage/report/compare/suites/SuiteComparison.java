@@ -127,7 +127,8 @@ public record SuiteComparison(
                                 || !before.troubles().containsKey(test.module())))
                 .map(test -> new Failed(
                         test.label(),
-                        "the test fails: " + now.tests().outcomes().failures().get(test)));
+                        "the test fails: "
+                                + now.tests().outcomes().failures().get(test).description()));
         Stream<Failed> modules = now.newlyBroken(before).stream()
                 .map(module -> new Failed(
                         label(module),

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.suites;
 
+import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.ShortNames;
 import dev.postage.report.result.Note;
@@ -23,7 +24,6 @@ import java.util.stream.Stream;
 public record SuiteComparisonNotes(
         String base, SavedSuites before, Optional<CountedSuites> countedBase, CountedSuites now) {
     private static final int MAX_NAMED = 3;
-    private static final int MAX_MESSAGE = 200;
 
     private static final Pattern MISSING_FILE = Pattern.compile("\\b(FileNotFound|NoSuchFile)Exception\\b");
 
@@ -143,9 +143,10 @@ public record SuiteComparisonNotes(
             return Optional.empty();
         }
         ReportedTest first = failing.getFirst();
-        String hint =
-                MISSING_FILE.matcher(failures().get(first)).find() ? ". If Git ignores that file, add --include." : "";
-        return notChecked(failing, " on both sides: " + message(first) + hint);
+        String hint = MISSING_FILE.matcher(failures().get(first).firstLine()).find()
+                ? ". If Git ignores that file, add --include."
+                : "";
+        return notChecked(failing, " on both sides: " + failures().get(first).description() + hint);
     }
 
     private static Optional<String> notChecked(List<ReportedTest> failing, String where) {
@@ -159,14 +160,12 @@ public record SuiteComparisonNotes(
     }
 
     private String reason(ReportedTest test) {
-        return failures().containsKey(test) ? " " + test.label() + " failed with " + message(test) + "." : "";
+        return failures().containsKey(test)
+                ? " " + test.label() + " failed with " + failures().get(test).description() + "."
+                : "";
     }
 
-    private String message(ReportedTest test) {
-        return PlainText.shortened(failures().get(test), MAX_MESSAGE);
-    }
-
-    private Map<ReportedTest, String> failures() {
+    private Map<ReportedTest, BuildResult.Outcome> failures() {
         return now.tests().outcomes().failures();
     }
 

@@ -16,13 +16,12 @@ import java.util.stream.Stream;
  *
  * @param passed the tests of which every run passed, or the last attempt
  * @param retried the passed tests that needed several attempts
- * @param failures the first line of each failure's message
  */
 public record TestOutcomes(
         Set<ReportedTest> passed,
         Set<ReportedTest> retried,
         Set<ReportedTest> skipped,
-        Map<ReportedTest, String> failures) {
+        Map<ReportedTest, BuildResult.Outcome> failures) {
     private static final Pattern TIMEOUT = Pattern.compile("time[d -]{0,2}out", Pattern.CASE_INSENSITIVE);
 
     /** A module that broke down proves nothing, so it counts as one without tests. */
@@ -47,7 +46,7 @@ public record TestOutcomes(
             case PASSED -> passed.add(test);
             case RETRIED -> retried.add(test);
             case SKIPPED -> skipped.add(test);
-            case FAILED -> failures.put(test, outcome.reason().orElse("no reason was given"));
+            case FAILED -> failures.put(test, outcome);
         }
     }
 
@@ -66,7 +65,8 @@ public record TestOutcomes(
         }
         return new Trouble(
                 Trouble.Kind.OTHER,
-                "has no test that passes. " + uncounted.className() + " fails with " + failures.get(uncounted));
+                "has no test that passes. " + uncounted.className() + " fails with "
+                        + failures.get(uncounted).description());
     }
 
     /** Whether a test of another run passed in this one. The set-up of a class is only reported if it fails. */
@@ -90,7 +90,7 @@ public record TestOutcomes(
     /** The failed tests whose message speaks of a timeout. */
     List<ReportedTest> timedOut() {
         return failures.keySet().stream()
-                .filter(test -> TIMEOUT.matcher(failures.get(test)).find())
+                .filter(test -> TIMEOUT.matcher(failures.get(test).firstLine()).find())
                 .toList();
     }
 }

@@ -84,23 +84,24 @@ public record Maven(List<String> command, Path directory) {
         return MISSING.matcher(output).find() && !UNREACHED.matcher(output).find();
     }
 
-    /** Condenses Maven's output into one sentence on why a file is not available. */
-    public static String reason(String wanted, String output) {
+    /** Says in one sentence why a file is not available. Maven's own words, with their URLs, are for the terminal. */
+    public static LaunchException failure(String wanted, String output) {
         Matcher unreached = UNREACHED.matcher(output);
         if (unreached.find()) {
-            return "cannot resolve " + wanted + ", because the repository '" + unreached.group(1) + "' ("
-                    + unreached.group(2) + ") is unreachable: "
-                    + unreached.group(3).replaceAll(" -> \\[Help.*", "");
+            return new LaunchException(
+                    "cannot resolve " + wanted + ", because the repository '" + unreached.group(1) + "' is unreachable",
+                    List.of(unreached.group(2) + ": " + unreached.group(3).replaceAll(" -> \\[Help.*", "")));
         }
         if (lacksFile(output)) {
-            return "cannot find " + wanted + " in your Maven repositories. Check the version; if the library has"
-                    + " moved, write the release as GROUP:ARTIFACT:VERSION";
+            return new LaunchException("cannot find " + wanted + " in your Maven repositories. Check the version; if"
+                    + " the library has moved, write the release as GROUP:ARTIFACT:VERSION");
         }
-        return "cannot resolve " + wanted + ": " + firstError(output);
+        return new LaunchException("cannot resolve " + wanted, firstError(output));
     }
 
-    public static String firstError(String output) {
-        return errors(output).findFirst().orElse(output.strip());
+    /** The first error line, or all lines if there is none. */
+    public static List<String> firstError(String output) {
+        return errors(output).findFirst().orElse(output.strip()).lines().toList();
     }
 
     /** The error lines of its output, without their prefix. */

@@ -55,7 +55,7 @@ record DependencyResolver(Maven maven, Path folder, Cleanup cleanup) {
         /** The files, or an exception that says why {@code wanted} is not available. */
         List<Jar> required(Object wanted) throws LaunchException {
             if (!succeeded()) {
-                throw new LaunchException(Maven.reason(wanted.toString(), result.text()));
+                throw Maven.failure(wanted.toString(), result.text());
             }
             return files;
         }

@@ -84,8 +84,9 @@ public final class Repositories {
                 .filter(versioned::contains)
                 .toList();
         if (boms.isEmpty()) {
-            throw new LaunchException(wanted + " exists, but a jar is missing; check the classifier. Maven says: "
-                    + Maven.firstError(plain.result().text()));
+            throw new LaunchException(
+                    wanted + " exists, but a jar is missing; check the classifier",
+                    Maven.firstError(plain.result().text()));
         }
         List<Dependency> jars =
                 versioned.stream().filter(each -> !boms.contains(each)).toList();

@@ -90,6 +90,7 @@ public record Bisection(ReleaseMeasurements releases, Steps steps) {
             requireMeasured(release, metric);
             return Optional.of(release);
         } catch (LaunchException e) {
+            releases.quote(version, e);
             steps.failed(version, e.getMessage());
             return Optional.empty();
         }

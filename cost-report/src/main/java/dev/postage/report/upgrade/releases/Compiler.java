@@ -60,7 +60,8 @@ public record Compiler(Path home, Path directory) {
                 .run(command, cleanup);
         if (result.exitCode() != 0) {
             throw new LaunchException(
-                    "the sources do not compile against " + release + ": " + firstError(result.text()));
+                    "the sources do not compile against " + release,
+                    firstError(result.text()).lines().toList());
         }
     }
 

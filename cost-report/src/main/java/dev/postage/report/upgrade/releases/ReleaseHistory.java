@@ -38,6 +38,7 @@ public final class ReleaseHistory {
                 results.add(compared(before, release));
                 before = Optional.of(release);
             } catch (LaunchException e) {
+                releases.quote(version, e);
                 results.add(new Failed(version, e.getMessage()));
                 incomparable += e.isNotComparable() ? 1 : 0;
             } catch (InterruptedException e) {

@@ -5,6 +5,7 @@ import dev.postage.report.compare.sides.SideMeter;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.config.selection.ScenarioSelection;
+import dev.postage.report.console.Console;
 import dev.postage.report.document.text.IncomparabilityFormatter;
 import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.files.libraries.Library;
@@ -137,6 +138,14 @@ public final class ReleaseMeasurements {
         return measured.get(version);
     }
 
+    /** Shows the output behind a failure that a report only names. */
+    void quote(String version, LaunchException failure) {
+        if (!failure.lastLines().isEmpty()) {
+            meter.session().console().say(named(version) + " failed:");
+            Console.quote(meter.session().console().err(), failure.lastLines());
+        }
+    }
+
     /** Describes the jars that differ between two releases, followed by these notes. */
     Differences differences(String before, String after, List<String> notes)
             throws LaunchException, InterruptedException {
@@ -228,10 +237,12 @@ public final class ReleaseMeasurements {
                         directory, Map.of(), "--prepare needs sh, which is not on the PATH")
                 .run(List.of("sh", "-c", command), cleanup);
         if (result.exitCode() != 0) {
-            throw new LaunchException(Secrets.inEnvironment(System.getenv(), directory)
+            String output = Secrets.inEnvironment(System.getenv(), directory)
                     .addCommand(command)
-                    .hideIn("'" + command + "' failed for " + named(version) + " with exit code " + result.exitCode()
-                            + ": " + result.text().strip()));
+                    .hideIn("$ " + command + "\n" + result.text().strip());
+            throw new LaunchException(
+                    "the --prepare command failed for " + named(version) + " with exit code " + result.exitCode(),
+                    output.lines().toList());
         }
     }
 

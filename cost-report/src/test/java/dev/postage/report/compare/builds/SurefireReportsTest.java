@@ -53,7 +53,7 @@ final class SurefireReportsTest {
       <failure type="AssertionError" message="&#10;expected: 3&#10; but was: 4"/>
     </testcase></testsuite>""", StandardCharsets.UTF_8);
 
-        assertThat(take(true).get(0).reason()).contains("AssertionError: expected: 3");
+        assertThat(take(true).get(0).firstLine()).isEqualTo("AssertionError: expected: 3");
     }
 
     @Test

@@ -71,7 +71,7 @@ final class MissingResultCheckTest {
     void aFailedTestOrClassHasFailed() {
         for (String name : List.of("adds", "adds(int)[2]", "", "initializationError")) {
             assertThat(audit(outcome(name, Status.FAILED)).failure(ADDS))
-                    .contains(new Failed("a.Base$In#adds", "the test fails: boom"));
+                    .contains(new Failed("a.Base$In#adds", "the test fails: an error; see its message in the log"));
         }
         assertThat(audit(outcome("adds", Status.PASSED)).failure(ADDS)).isPresent();
         assertThat(new MissingResultCheck(List.of(), List.of(), Optional.of("crash")).failure(ADDS))

@@ -103,7 +103,7 @@ final class SuiteCounterTest {
         ScriptedBuilds builds = new ScriptedBuilds(folder, Map.of("now", "crash", "now plain", plain));
 
         assertThatThrownBy(() -> builds.counted(ScriptedBuilds.NOW))
-                .hasMessage("now has tests that " + reason + ": the JVM crashed");
+                .hasMessage("now has tests that " + reason + ": see its output in the log");
     }
 
     @Test
