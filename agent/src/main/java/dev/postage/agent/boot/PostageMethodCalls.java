@@ -4,8 +4,9 @@ package dev.postage.agent.boot;
  * The run-time half of the metric {@code calls(Class#method)}. Every method with the right name calls {@link #enter}, which decides
  * whether that is a new call of the named method. An instance holds one thread's state for one metric.
  *
- * <p>One call can enter several methods: an override and its {@code super} method, or a proxy and its target. The first of them
- * counts, and leaves a note that stops the next one from counting again.
+ * <p>One call can enter several methods: an override and its {@code super} method, overloads that delegate to each
+ * other, or a proxy and its target. The first of them counts, and leaves a note that stops the next one from counting
+ * again.
  */
 public final class PostageMethodCalls {
     /** A method that is neither of the following kinds. */
@@ -17,6 +18,15 @@ public final class PostageMethodCalls {
     /** A method that does nothing but call another one of the same name, as the class of a method reference has. */
     public static final int FORWARDER = 2;
 
+    /** The overload of a method that needs no frame, and is not followed by {@link #closeFrame}. */
+    public static final int NO_FRAME = 0;
+
+    /** In a frame: the method continues the call of the frame below it. */
+    private static final long CONTINUES = 1;
+
+    /** In a frame: the method has no counted call to pass on, or has already done so. */
+    private static final long PASSED_ON = 2;
+
     /** By metric; null for other metrics, and until counting is about to begin. */
     private static PostageCallMatcher[] matchers = {};
 
@@ -26,14 +36,19 @@ public final class PostageMethodCalls {
     /** Whether the very next method of that name continues a call that has been counted. */
     private boolean continued;
 
+    /** Whether that note was left by an overload, and so does not apply to a recursive call. */
+    private boolean byOverload;
+
     /** How many proxy methods of that name the thread is in. */
     private int proxyDepth;
 
     /** The depth of the proxy that has been counted and has not reached its target yet; 0 if there is none. */
     private int waitingProxy;
 
-    /** One bit for each of the 64 innermost active methods of that name, innermost lowest: set once it has called super. */
-    private long calledSuper;
+    /** The active methods of that name, innermost last: the overload in the upper half, and flags in the lower. */
+    private long[] frames = new long[16];
+
+    private int depth;
 
     private PostageMethodCalls(int metric, PostageMethodCalls next) {
         this.metric = metric;
@@ -54,14 +69,59 @@ public final class PostageMethodCalls {
      * A method with the metric's name is entered.
      *
      * @param descriptor an interned string; null for a method of the named class itself, which needs no receiver
+     * @param overload identifies the descriptor; {@link #closeFrame} must follow unless it is {@link #NO_FRAME}
      * @param kind {@link #PLAIN}, {@link #PROXY} or {@link #FORWARDER}
      * @return 1 for a new call of the named method, otherwise 0
      */
-    public static long enter(Object receiver, String descriptor, int metric, int kind) {
+    public static long enter(Object receiver, String descriptor, int overload, int metric, int kind) {
         PostageMethodCalls calls = current(metric);
-        return calls == null
-                ? 0
-                : calls.entered(descriptor == null || matchers[metric].matches(receiver, descriptor), kind);
+        if (calls == null) {
+            return 0;
+        }
+        boolean matches = descriptor == null || matchers[metric].matches(receiver, descriptor);
+        if (overload != NO_FRAME) {
+            calls.openFrame(overload, matches);
+        }
+        return calls.entered(matches, kind);
+    }
+
+    private void openFrame(int overload, boolean matches) {
+        if (continued && byOverload && hasPassedThrough(overload)) {
+            continued = false;
+        }
+        if (depth == frames.length) {
+            grow();
+        }
+        long flags = continued ? CONTINUES : 0;
+        if (!matches && !(continued && byOverload)) {
+            flags |= PASSED_ON;
+        }
+        frames[depth++] = (long) overload << 32 | flags;
+    }
+
+    /** Whether the innermost call has been in this overload already, so that entering it again is recursion. */
+    private boolean hasPassedThrough(int overload) {
+        for (int i = depth - 1; i >= 0; i--) {
+            if ((int) (frames[i] >> 32) == overload) {
+                return true;
+            }
+            if ((frames[i] & CONTINUES) == 0) {
+                return false;
+            }
+        }
+        return false;
+    }
+
+    private void grow() {
+        // muted, so that the bytes count as the agent's
+        PostageThread muted = PostageThreads.mute();
+        try {
+            long[] more = new long[2 * depth];
+            System.arraycopy(frames, 0, more, 0, depth);
+            frames = more;
+        } finally {
+            PostageThreads.unmute(muted);
+        }
     }
 
     /**
@@ -79,6 +139,7 @@ public final class PostageMethodCalls {
     private long entered(boolean matches, int kind) {
         boolean counted = continued || waitingProxy != 0;
         continued = matches && kind == FORWARDER;
+        byOverload = false;
         if (kind == PROXY) {
             proxyDepth++;
         }
@@ -100,28 +161,24 @@ public final class PostageMethodCalls {
         }
     }
 
-    /** An instance method with the metric's name starts; {@link #closeFrame} must follow. */
-    public static void openFrame(int metric) {
+    /**
+     * The innermost method with the metric's name calls an overload, or else the method that it overrides. Only the
+     * first time is the same call; a retry or the next round of a loop is a new one.
+     */
+    public static void passOn(boolean toOverload, int metric) {
         PostageMethodCalls calls = current(metric);
-        if (calls != null) {
-            calls.calledSuper <<= 1;
-        }
-    }
-
-    /** That method calls the one it overrides. Only the first time is the same call; a retry is a new one. */
-    public static void callSuper(int metric) {
-        PostageMethodCalls calls = current(metric);
-        if (calls != null) {
-            calls.continued = (calls.calledSuper & 1) == 0;
-            calls.calledSuper |= 1;
+        if (calls != null && calls.depth > 0) {
+            calls.continued = (calls.frames[calls.depth - 1] & PASSED_ON) == 0;
+            calls.byOverload = toOverload;
+            calls.frames[calls.depth - 1] |= PASSED_ON;
         }
     }
 
     /** That method returns or throws. */
     public static void closeFrame(int metric) {
         PostageMethodCalls calls = current(metric);
-        if (calls != null) {
-            calls.calledSuper >>>= 1;
+        if (calls != null && calls.depth > 0) {
+            calls.depth--;
         }
     }
 
@@ -130,6 +187,7 @@ public final class PostageMethodCalls {
         PostageMethodCalls calls = current(metric);
         if (calls != null) {
             calls.continued = continued;
+            calls.byOverload = false;
         }
     }
 

@@ -211,4 +211,9 @@ public final class Libraries {
         }
         return false;
     }
+
+    /** Whether the helper fills in the default arguments of the method, as for Kotlin's {@code @JvmOverloads}. */
+    public static boolean suppliesDefaultArguments(String helper, String method) {
+        return helper.equals(method + "$default");
+    }
 }

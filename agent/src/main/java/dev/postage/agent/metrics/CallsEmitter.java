@@ -64,13 +64,24 @@ final class CallsEmitter implements MetricEmitter {
             setContinued(code, false);
             return;
         }
-        code.push(metric); // receiver, descriptor, metric
-        code.push(kind(method)); // receiver, descriptor, metric, kind
-        call(mv, "enter", "(Ljava/lang/Object;Ljava/lang/String;II)J"); // 0 or 1
+        code.push(hasFrame(code) ? overload(method) : PostageMethodCalls.NO_FRAME); // receiver, descriptor, overload
+        code.push(metric); // receiver, descriptor, overload, metric
+        code.push(kind(method)); // receiver, descriptor, overload, metric, kind
+        call(mv, "enter", "(Ljava/lang/Object;Ljava/lang/String;III)J"); // 0 or 1
         code.add(); // (empty)
-        if (method.isVirtual()) {
-            report(code, "openFrame", metric);
-        }
+    }
+
+    /** A number in place of the descriptor, because a string constant would add to the program's heap. */
+    private static int overload(DeclaredMethod method) {
+        int hash = method.descriptor().hashCode();
+        return hash == PostageMethodCalls.NO_FRAME ? 1 : hash;
+    }
+
+    /** A constructor needs none, because {@code this(...)} is the only way in which it can delegate. */
+    private boolean hasFrame(MetricCode code) {
+        return code.name().equals(named.name())
+                && !named.isInitialiser()
+                && (isNamedClass || declared(code.descriptor()).isVirtual());
     }
 
     private int kind(DeclaredMethod method) {
@@ -83,7 +94,9 @@ final class CallsEmitter implements MetricEmitter {
     @Override
     public void beforeCall(MetricCode code, Call call) {
         if (callsOverridden(code, call)) {
-            report(code, "callSuper", metric);
+            passOn(code, false);
+        } else if (callsOverload(code, call)) {
+            passOn(code, true);
         } else if (continuesCall(code, call)) {
             setContinued(code, true);
         }
@@ -92,7 +105,7 @@ final class CallsEmitter implements MetricEmitter {
     /** The callee has not taken the note if it is not instrumented, as with {@code super.hashCode()}. */
     @Override
     public void afterCall(MetricCode code, Call call) {
-        if (call.name().equals(named.name()) || continuesCall(code, call)) {
+        if (call.name().equals(named.name()) || callsOverload(code, call) || continuesCall(code, call)) {
             setContinued(code, false);
         }
     }
@@ -114,11 +127,18 @@ final class CallsEmitter implements MetricEmitter {
     }
 
     private boolean callsOverridden(MetricCode code, Call call) {
-        return isVirtualNamedMethod(code) && isSuperCall(call) && overrides(code.descriptor(), call.descriptor());
+        return hasFrame(code) && isSuperCall(call) && overrides(code.descriptor(), call.descriptor());
     }
 
-    private boolean isVirtualNamedMethod(MetricCode code) {
-        return code.name().equals(named.name()) && declared(code.descriptor()).isVirtual();
+    /** Compilers name the calling class as the owner of an inherited method too. Another owner is another object. */
+    private boolean callsOverload(MetricCode code, Call call) {
+        if (!hasFrame(code) || !(call.owner().equals(outline.name()) || isSuperCall(call))) {
+            return false;
+        }
+        if (call.name().equals(named.name())) {
+            return !call.descriptor().equals(code.descriptor());
+        }
+        return Libraries.suppliesDefaultArguments(call.name(), named.name());
     }
 
     private boolean isSuperCall(Call call) {
@@ -149,7 +169,7 @@ final class CallsEmitter implements MetricEmitter {
         if (thrown) {
             setContinued(code, false);
         }
-        if (isVirtualNamedMethod(code)) {
+        if (hasFrame(code)) {
             report(code, "closeFrame", metric);
         }
         if (code.name().equals(named.name()) && kind(declared(code.descriptor())) == PostageMethodCalls.PROXY) {
@@ -169,6 +189,12 @@ final class CallsEmitter implements MetricEmitter {
             }
         }
         throw new IllegalStateException(outline.name() + " does not declare " + named.name() + descriptor);
+    }
+
+    private void passOn(MetricCode code, boolean toOverload) {
+        code.push(toOverload ? 1 : 0); // toOverload
+        code.push(metric); // toOverload, metric
+        call(code.visitor(), "passOn", "(ZI)V"); // (empty)
     }
 
     private void setContinued(MetricCode code, boolean continued) {

@@ -13,10 +13,10 @@ import java.util.Optional;
  * with the right name is instrumented ({@link CallsEmitter}), and the receiver decides at run time ({@link ImplementationMatcher}).
  * At exit, {@link CallsCheck} makes sure that the method exists and that nothing escaped the count.
  *
- * <p>An override and its first call to {@code super} are one call. So are a bridge method, a method reference or a JDK,
- * Spring AOP or Mockito proxy and its target, and a Kotlin {@code suspend} function however often it resumes. Recursive
- * calls, one overload calling another, hand-written decorators and the proxies of Quarkus, Micronaut and Weld count
- * separately.
+ * <p>A method and its first call to {@code super} or to an overload are one call. So are a bridge method, a method
+ * reference or a JDK, Spring AOP or Mockito proxy and its target, and a Kotlin {@code suspend} function however often
+ * it resumes. Recursive calls, also through overloads, hand-written decorators and the proxies of Quarkus, Micronaut
+ * and Weld count separately.
  */
 final class CallsMetric implements ExtraMetric {
     private final String label;

@@ -48,6 +48,10 @@ class CallsIT {
                                     "Store#put",
                                     "Built#<init>",
                                     "Job#work",
+                                    "Overloads#price",
+                                    "Overloads#add",
+                                    "Overloads#walk",
+                                    "Overloads#send",
                                     "NeverLoaded#idle",
                                     "NeverLoaded#size",
                                     "NeverLoaded#idel",
@@ -101,7 +105,23 @@ class CallsIT {
 
     @Test
     void countsAllOverloadsOfTheNamedClass() {
-        assertPerUnit(nested("Fixed#lookUp"), 4);
+        assertThat(totals.byMethod(nested("Fixed#lookUp"), EXIT)).isEqualTo(Map.of("Fixed#lookUp", 11L));
+    }
+
+    @Test
+    void countsACallOnceHoweverItsOverloadsDelegate() {
+        assertPerUnit(nested("Overloads#price"), 3);
+        assertPerUnit(nested("Overloads#send"), 2);
+    }
+
+    @Test
+    void countsEachCallThatAnOverloadMakesInALoop() {
+        assertPerUnit(nested("Overloads#add"), 3);
+    }
+
+    @Test
+    void countsEachLevelOfARecursionThroughOverloads() {
+        assertPerUnit(nested("Overloads#walk"), 40);
     }
 
     @Test

@@ -36,6 +36,7 @@ public final class CallsProgram {
         generics();
         superCalls();
         proxies();
+        overloads();
         kept = factorial(4);
         new Child().callsSecret();
         Child.helper();
@@ -293,6 +294,68 @@ public final class CallsProgram {
                     }
                     return null;
                 });
+    }
+
+    static class Overloads {
+        static int price(String item) {
+            return price(item, 1);
+        }
+
+        static int price(String item, int count) {
+            return new Overloads().price(count);
+        }
+
+        private int price(int count) {
+            return count;
+        }
+
+        void add(int[] items) {
+            for (int item : items) {
+                add(item);
+            }
+        }
+
+        void add(int item) {
+            kept = this;
+        }
+
+        void walk(int levels) {
+            walk(levels, "from the top");
+        }
+
+        void walk(int levels, String path) {
+            if (levels > 1) {
+                walk(levels - 1);
+            }
+        }
+
+        void send() {
+            send(1);
+        }
+
+        void send(int copies) {
+            kept = this;
+        }
+    }
+
+    static final class MoreOverloads extends Overloads {
+        @Override
+        void send(int copies) {
+            super.send(copies);
+        }
+
+        /** Not declared by the named class. */
+        void send(String text) {
+            send();
+        }
+    }
+
+    private static void overloads() {
+        kept = Overloads.price("tea") + Overloads.price("tea", Overloads.price("as an argument"));
+        new Overloads().add(new int[] {1, 2, 3});
+        new Overloads().walk(40);
+        new MoreOverloads().send();
+        new MoreOverloads().send("text");
     }
 
     static int factorial(int n) {
