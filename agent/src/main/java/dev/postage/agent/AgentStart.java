@@ -46,6 +46,11 @@ public final class AgentStart {
             AgentClassGuard own = new AgentClassGuard();
             instrumentation.addTransformer(own, true);
             BootClasses.define(instrumentation);
+            if (hasLinkedClasses(VM.getRuntimeArguments(), instrumentation)) {
+                return "the JVM has loaded classes from an AOT cache, whose lambdas and method handles cannot be"
+                        + " counted. Run the program without -XX:AOTCache and -XX:SharedArchiveFile, or create the"
+                        + " cache with -XX:-AOTClassLinking";
+            }
             // a native agent can attach unnoticed to a JVM that Postage did not start
             if (options.pinned() && !OtherAgents.anyIn(VM.getRuntimeArguments())) {
                 own.startsAlone();
@@ -55,6 +60,25 @@ public final class AgentStart {
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
             return "could not start: " + e;
         }
+    }
+
+    /**
+     * Whether the JVM has loaded all classes of an archive before any agent, including hidden ones, which cannot be
+     * retransformed. No flag shows that, but every archive has the launcher's class, which is otherwise loaded later.
+     */
+    private static boolean hasLinkedClasses(String[] arguments, Instrumentation instrumentation) {
+        boolean archive = false;
+        for (String argument : arguments) {
+            archive |= argument.contains("AOTCache=") || argument.contains("SharedArchiveFile=");
+        }
+        if (archive) {
+            for (Class<?> type : instrumentation.getAllLoadedClasses()) {
+                if (type.getName().equals("sun.launcher.LauncherHelper")) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Containers may all have the same process ID, and start at the same moment. */

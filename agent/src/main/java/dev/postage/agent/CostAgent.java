@@ -10,7 +10,8 @@ import java.lang.reflect.Method;
  *
  * <p>The agent cannot run under a security manager that denies its jar {@code AllPermission}, without the module
  * {@code jdk.management}, with a system class loader that ignores the jars that the JVM appends, or in a JVM that
- * creates a class data archive or an AOT cache. The JVM ignores an existing AOT cache.
+ * creates a class data archive or an AOT cache. It refuses an existing cache from which the JVM has loaded
+ * classes in advance.
  */
 public final class CostAgent {
     private static final int OLDEST = 17;

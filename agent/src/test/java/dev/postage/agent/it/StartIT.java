@@ -60,6 +60,29 @@ class StartIT {
         assertThat(ended.err()).contains("postage agent: could not start: java.lang.OutOfMemoryError");
     }
 
+    /** The JVM only uses a cache that was created with the module that an agent adds. */
+    @Tag("ci")
+    @Test
+    void refusesAnAotCacheOnlyIfItsClassesAreLinkedInAdvance() {
+        String linked = "-XX:AOTCache=" + aotCache("linked.aot", "-XX:+AOTClassLinking");
+        ChildJvm.Ended refused = ended(linked);
+        assertThat(refused.exitCode()).isOne();
+        assertThat(refused.out()).doesNotContain("ready");
+        assertThat(refused.err()).contains("postage agent: ", "without -XX:AOTCache");
+
+        String unlinked = "-XX:AOTCache=" + aotCache("unlinked.aot", "-XX:-AOTClassLinking");
+        assertThat(ended("-XX:AOTMode=on", unlinked).out()).contains("ready");
+        assertThat(folder.resolve("run.counts")).isNotEmptyFile();
+    }
+
+    private Path aotCache(String name, String linking) {
+        Path cache = folder.resolve(name);
+        List<String> command =
+                List.of("-XX:AOTCacheOutput=" + cache, linking, "--add-modules", "java.instrument", "--list-modules");
+        assertThat(ChildJvm.run(jdk, command, folder).exitCode()).isZero();
+        return cache;
+    }
+
     private ChildJvm.Ended ended(String... flags) {
         List<String> command = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:-CreateCoredumpOnCrash"));
         command.add("-XX:+ErrorFileToStderr");
