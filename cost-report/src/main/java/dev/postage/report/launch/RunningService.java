@@ -177,10 +177,11 @@ public final class RunningService implements AutoCloseable {
     private LaunchException exited(String when, boolean mayLackInput) throws InterruptedException {
         ProcessResult result = process.value().await(Duration.ZERO);
         List<String> lines = result.lastLines();
+        String advice = FlagConflictHint.of(command, lines).orElse(mayLackInput ? InputHint.of(command, lines) : "");
         return new LaunchException(
                 "the service exited with code " + result.exitCode().orElseThrow() + " " + when
                         + (lines.isEmpty() ? "" : ": " + FailureReason.of(lines))
-                        + (mayLackInput ? InputHint.of(command, lines) : ""),
+                        + advice,
                 lines);
     }
 

@@ -87,6 +87,7 @@ public record ScenarioLauncher(Optional<Messaging> messaging, Duration limit, Cl
         }
         String advice = MainClassHint.of(plan.program().classPath(), lastLines)
                 .or(() -> HeapCap.hint(result.command().words(), lastLines))
+                .or(() -> FlagConflictHint.of(result.command(), lastLines))
                 .orElseGet(() -> InputHint.of(result.command(), lastLines));
         throw new LaunchException(kind, describe(plan, deliveries) + failure(result) + hints + advice, lastLines);
     }
