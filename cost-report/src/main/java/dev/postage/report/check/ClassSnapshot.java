@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,13 +18,13 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
- * The class files and jars of a class path at one moment. Other files are left out, because a program may write them.
- * Immutable.
+ * The class files and jars of a class path at one moment, and the configuration. Other files in the folders are left
+ * out, because a program may write them. Immutable.
  */
 final class ClassSnapshot {
     static final ClassSnapshot EMPTY = new ClassSnapshot(Map.of());
 
-    /** Represents a changed jar among the changed classes, since a jar may contain any class. */
+    /** Precedes the name of a jar, another file or a whole folder among the changed classes. Any class may differ. */
     static final String ANY_CLASS = "*";
 
     private static final String ENDING = ".class";
@@ -86,7 +87,7 @@ final class ClassSnapshot {
             return known;
         }
         if (file.equals(location)) {
-            return new Entry(location, ANY_CLASS, stamp, stamp);
+            return new Entry(location, nameOf(location), stamp, stamp);
         }
         String path = location.relativize(file).toString().replace(File.separatorChar, '.');
         String className = path.substring(0, path.length() - ENDING.length()).split("\\$", 2)[0];
@@ -98,6 +99,11 @@ final class ClassSnapshot {
             // the next snapshot reads it again
             return new Entry(location, className, "", "");
         }
+    }
+
+    /** How a whole location appears among the changed classes. */
+    static String nameOf(Path location) {
+        return ANY_CLASS + location.getFileName();
     }
 
     /** Whether no file has been written or deleted between the two. */
@@ -115,8 +121,8 @@ final class ClassSnapshot {
     }
 
     /**
-     * The top-level classes that are new or have other content. A compiler deletes files first, so that is not a
-     * change.
+     * The top-level classes that are new or have other content, and the locations that are gone. A compiler deletes
+     * single classes first, so that is not a change.
      */
     Set<String> changedSince(ClassSnapshot earlier) {
         Set<String> classes = new TreeSet<>();
@@ -126,6 +132,9 @@ final class ClassSnapshot {
                 classes.add(entry.className);
             }
         });
+        Set<Path> gone = new HashSet<>(earlier.locations());
+        gone.removeAll(locations());
+        gone.forEach(location -> classes.add(nameOf(location)));
         return classes;
     }
 }

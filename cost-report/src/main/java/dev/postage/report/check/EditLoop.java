@@ -1,6 +1,7 @@
 package dev.postage.report.check;
 
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.ConsoleProgress;
@@ -18,6 +19,7 @@ import dev.postage.report.document.text.PlainText;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.Secrets;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.LineRun;
 import dev.postage.report.measure.Request;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * {@code --watch}: measures again after each compilation. One JVM gives a quick answer, by line, for each scenario that
@@ -46,14 +49,20 @@ import java.util.function.BooleanSupplier;
 public final class EditLoop {
     private static final int MAX_NAMED = 4;
 
-    private final Gate gate;
-    private final Job job;
+    private final JobSource source;
+    private final Optional<Path> configuration;
     private final Console console;
 
     /** By the name of a result. */
     private final Map<String, Shown> shown = new HashMap<>();
 
-    private final Previews previews;
+    /** The latest job that could be read. The watcher's thread looks at its class path. */
+    private volatile Job job;
+
+    /** Whether the configuration has changed since {@link #job} was read. */
+    private boolean reconfigured;
+
+    private Previews previews;
 
     /** The scenarios whose changed lines this round has shown in a preview. */
     private final Set<String> previewed = new HashSet<>();
@@ -70,11 +79,23 @@ public final class EditLoop {
      */
     private record Shown(Cost cost, Counts total, LineCosts lines, boolean outdated) {}
 
-    public EditLoop(Job job) {
-        this.gate = job.gate();
-        this.job = job;
-        this.console = gate.session().console();
-        this.previews = new Previews(job.request().owners());
+    /** Reads what is to be measured, as the command does without {@code --watch}. */
+    @FunctionalInterface
+    public interface JobSource {
+        Job read() throws ConfigurationException, LaunchException, IOException;
+    }
+
+    /**
+     * @param first the job of the first round
+     * @param source gives the job of each later round
+     * @param configuration the file that the source reads, if any
+     */
+    public EditLoop(Job first, JobSource source, Optional<Path> configuration) {
+        this.job = first;
+        this.source = source;
+        this.configuration = configuration;
+        this.console = first.gate().session().console();
+        this.previews = new Previews(first.request().owners());
     }
 
     /**
@@ -84,19 +105,28 @@ public final class EditLoop {
      * @throws IOException if the class path cannot be read
      */
     public int run() throws LaunchException, IOException, InterruptedException {
-        List<Path> locations = job.plans().stream()
-                .flatMap(plan -> plan.program().classPath().locations().stream())
-                .distinct()
-                .toList();
-        if (locations.isEmpty()) {
+        if (classPath().isEmpty()) {
             throw new UsageException(
                     "--watch needs class folders or jars to watch. Start the program with -cp or -jar");
         }
         // settings that can never work end the command, as they would without --watch
-        job.engine(gate.session()).close();
-        new EditWatcher(locations, this::round, gate.session().cleanup())
+        job.engine(job.gate().session()).close();
+        new EditWatcher(this::watched, this::round, job.gate().session().cleanup())
                 .run(() -> !console.out().checkError());
         return ExitCode.WITHIN_LIMITS.code();
+    }
+
+    /** Expands wildcards each time, because a build may replace a jar with another version. */
+    private List<Path> classPath() {
+        return job.plans().stream()
+                .map(plan -> plan.program().classPath())
+                .flatMap(path -> path.locations().stream())
+                .distinct()
+                .toList();
+    }
+
+    private List<Path> watched() {
+        return Stream.concat(configuration.stream(), classPath().stream()).toList();
     }
 
     private void round(Set<String> changed, Cleanup own, BooleanSupplier isCurrent) throws InterruptedException {
@@ -106,11 +136,14 @@ public final class EditLoop {
             console.out().println();
             console.out().println("Changed: " + names(changed));
         }
-        started = true;
         previewed.clear();
         console.progress().runs().restart();
-        Session session = new Session(gate.session().settings(), console, own);
         try {
+            if (started) {
+                readAgain(changed);
+            }
+            started = true;
+            Session session = new Session(job.gate().session().settings(), console, own);
             Engine engine = job.engine(session);
             answerQuickly(engine, isCurrent);
             check(session, engine, isCurrent);
@@ -120,21 +153,54 @@ public final class EditLoop {
                 console.note(e.getMessage());
                 Console.quote(console.err(), e.lastLines());
             }
+        } catch (ConfigurationException | UsageException | IOException e) {
+            if (isCurrent.getAsBoolean()) {
+                console.note(withoutSecrets(e.getMessage()));
+            }
         }
         if (isCurrent.getAsBoolean()) {
             console.say("Waiting for new class files. Press Ctrl-C to stop.");
         }
     }
 
+    private void readAgain(Set<String> changed) throws ConfigurationException, LaunchException, IOException {
+        reconfigured |= configuration.isPresent() && changed.contains(ClassSnapshot.nameOf(configuration.get()));
+        Job read = source.read();
+        // rounds can only be compared if they have the same settings and the same number of messages
+        if (reconfigured) {
+            shown.clear();
+            previews = new Previews(read.request().owners());
+            job = read;
+        } else {
+            job = new Job(read.gate(), read.request(), job.messages(), read.timeLimit(), read.broker());
+        }
+        reconfigured = false;
+        job.plans().stream()
+                .flatMap(plan -> plan.program().classPath().firstMissing().stream())
+                .distinct()
+                .forEach(entry -> console.note(
+                        entry + " is on the class path, but does not exist. Build it, or correct the class path"));
+    }
+
+    /** A usage error may quote the program's arguments. */
+    private String withoutSecrets(String message) {
+        List<String> words = job.plans().stream()
+                .flatMap(plan -> plan.program().words().stream())
+                .toList();
+        return Secrets.inCommandLine(words, console.directory()).hideIn(message);
+    }
+
     private static boolean hasRun(Cost cost, Set<String> changed) {
-        return changed.contains(ClassSnapshot.ANY_CLASS)
+        return changed.stream().anyMatch(name -> name.startsWith(ClassSnapshot.ANY_CLASS))
                 || cost.methods().keySet().stream()
                         .anyMatch(method -> changed.contains(method.className().split("\\$", 2)[0]));
     }
 
     private static String names(Set<String> classes) {
         List<String> names = classes.stream()
-                .map(name -> name.equals(ClassSnapshot.ANY_CLASS) ? "a jar" : name.substring(name.lastIndexOf('.') + 1))
+                .map(name -> name.startsWith(ClassSnapshot.ANY_CLASS)
+                        ? name.substring(ClassSnapshot.ANY_CLASS.length())
+                        : name.substring(name.lastIndexOf('.') + 1))
                 .toList();
         return names.isEmpty()
                 ? "nothing in the end"
@@ -189,7 +255,7 @@ public final class EditLoop {
 
     private void check(Session session, Engine engine, BooleanSupplier isCurrent)
             throws LaunchException, InterruptedException {
-        Report counted = gate.withUnmatchedLimits(session.report(engine, request(), job.messages(), () -> {}));
+        Report counted = job.gate().withUnmatchedLimits(session.report(engine, request(), job.messages(), () -> {}));
         List<ScenarioResult> results = new ArrayList<>();
         for (ScenarioResult result : counted.results()) {
             results.add(result instanceof Judged judged ? withLines(judged, session, engine, isCurrent) : result);
@@ -198,7 +264,7 @@ public final class EditLoop {
             job.messages().fix();
         }
         if (isCurrent.getAsBoolean()) {
-            print(gate.writer().checked(new Report(results, false)));
+            print(job.gate().writer().checked(new Report(results, false)));
         }
     }
 
@@ -277,7 +343,7 @@ public final class EditLoop {
 
     /** The first report and every failure are whole. Any other leaves the change on the screen. */
     private void print(Result result) {
-        ResultWriter writer = gate.writer().writer();
+        ResultWriter writer = job.gate().writer().writer();
         if (reported) {
             console.out().println();
         }

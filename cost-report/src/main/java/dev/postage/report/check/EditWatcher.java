@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Starts a round of measuring whenever a compiler has finished writing to a class path, and stops one that is out of
@@ -20,10 +21,13 @@ final class EditWatcher {
     /** A compiler is taken to have finished when it has written nothing for this long. */
     private static final Duration QUIET = Duration.ofMillis(150);
 
+    /** How long a build may take to write a jar or folder again, before a round starts without it. */
+    private static final Duration QUIET_IF_MISSING = Duration.ofSeconds(3);
+
     /** With a large class path, the pause is this many times as long as a look at it takes. */
     private static final int PAUSE_FACTOR = 10;
 
-    private final List<Path> locations;
+    private final Supplier<List<Path>> locations;
     private final Round round;
     private final Cleanup cleanup;
 
@@ -44,8 +48,11 @@ final class EditWatcher {
         void measure(Set<String> changed, Cleanup own, BooleanSupplier isCurrent) throws InterruptedException;
     }
 
-    /** @param cleanup stops the round that is under way when the command ends */
-    EditWatcher(List<Path> locations, Round round, Cleanup cleanup) {
+    /**
+     * @param locations the files and folders to watch, which may differ at each look. Called from several threads
+     * @param cleanup stops the round that is under way when the command ends
+     */
+    EditWatcher(Supplier<List<Path>> locations, Round round, Cleanup cleanup) {
         this.locations = locations;
         this.round = round;
         this.cleanup = cleanup;
@@ -54,7 +61,7 @@ final class EditWatcher {
     /** Starts a round at once, and continues until the thread is interrupted or {@code wanted} returns false. */
     void run(BooleanSupplier wanted) throws LaunchException, IOException, InterruptedException {
         ClassSnapshot measured = ClassSnapshot.EMPTY;
-        latest = latest.next(locations);
+        latest = latest.next(locations.get());
         while (wanted.getAsBoolean()) {
             ClassSnapshot begun = latest;
             boolean finished = finishes(begun, begun.changedSince(measured));
@@ -67,8 +74,8 @@ final class EditWatcher {
     }
 
     private boolean isReady(ClassSnapshot begun, boolean finished) {
-        return System.nanoTime() - changedNs >= QUIET.toNanos()
-                && !latest.lacksPartOf(begun)
+        Duration quiet = latest.lacksPartOf(begun) ? QUIET_IF_MISSING : QUIET;
+        return System.nanoTime() - changedNs >= quiet.toNanos()
                 && (!finished || !latest.changedSince(begun).isEmpty());
     }
 
@@ -104,7 +111,7 @@ final class EditWatcher {
     private boolean isCurrent(ClassSnapshot begun) {
         try {
             return !Thread.currentThread().isInterrupted()
-                    && begun.next(locations).isSameAs(begun);
+                    && begun.next(locations.get()).isSameAs(begun);
         } catch (IOException _) {
             return false;
         }
@@ -113,7 +120,7 @@ final class EditWatcher {
     private void poll() throws IOException, InterruptedException {
         TimeUnit.NANOSECONDS.sleep(Math.max(PAUSE.toNanos(), PAUSE_FACTOR * lookNs));
         long startNs = System.nanoTime();
-        ClassSnapshot now = latest.next(locations);
+        ClassSnapshot now = latest.next(locations.get());
         if (now.isSameAs(latest)) {
             lookNs = System.nanoTime() - startNs;
         } else {

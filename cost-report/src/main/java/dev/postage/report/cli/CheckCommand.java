@@ -78,9 +78,11 @@ final class CheckCommand extends LaunchingCommand {
     @Override
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
         String example = "postage count -- -cp app.jar com.example.Main {n}";
-        return watch.isSet()
-                ? new EditLoop(job(example)).run()
-                : written(example).document().exitCode();
+        if (!watch.isSet()) {
+            return written(example).document().exitCode();
+        }
+        Configuration first = source.configuration(console, example);
+        return new EditLoop(job(first), () -> job(source.configuration(console)), Optional.of(first.file())).run();
     }
 
     /**
@@ -90,11 +92,10 @@ final class CheckCommand extends LaunchingCommand {
      */
     WrittenReport written(String example)
             throws ConfigurationException, LaunchException, IOException, InterruptedException {
-        return job(example).measure();
+        return job(source.configuration(console, example)).measure();
     }
 
-    private Job job(String example) throws ConfigurationException, LaunchException, IOException {
-        Configuration configuration = source.configuration(console, example);
+    private Job job(Configuration configuration) throws ConfigurationException, LaunchException, IOException {
         ScenarioSelection selection = ScenarioSelection.all(configuration).matching(scenarios);
         return reporting
                 .gate(jvmOptions.session(console, cleanup), selection)

@@ -109,7 +109,9 @@ final class CountCommand extends LaunchingCommand {
 
     @Override
     public Integer call() throws LaunchException, IOException, InterruptedException {
-        return watch.isSet() ? new EditLoop(job()).run() : written().exitCode();
+        return watch.isSet()
+                ? new EditLoop(job(), this::job, Optional.empty()).run()
+                : written().exitCode();
     }
 
     /** Measures, and writes the result wherever it was asked for. */

@@ -45,7 +45,15 @@ final class ClassSnapshotTest {
     void aNewJarMayHaveChangedAnyClass() throws IOException {
         write("library.jar", "newer");
 
-        assertThat(after(first).changedSince(first)).containsExactly(ClassSnapshot.ANY_CLASS);
+        assertThat(after(first).changedSince(first)).containsExactly("*library.jar");
+    }
+
+    @Test
+    void aDeletedJarIsAChangeButADeletedClassIsNot() throws IOException {
+        Files.delete(folder.resolve("library.jar"));
+        Files.delete(folder.resolve("classes/shop/Till$1.class"));
+
+        assertThat(after(first).changedSince(first)).containsExactly("*library.jar");
     }
 
     @Test

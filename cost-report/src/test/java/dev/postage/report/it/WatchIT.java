@@ -4,10 +4,14 @@ import static dev.postage.report.it.EditedOrders.FAST;
 import static dev.postage.report.it.EditedOrders.SLOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -78,6 +82,51 @@ final class WatchIT {
         } finally {
             watch.process().destroy();
         }
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void readsTheConfigurationAndTheClassPathAgain() throws Exception {
+        new EditedOrders(folder).build(FAST);
+        Path jar = Files.createDirectory(folder.resolve("lib")).resolve("codes-1.jar");
+        new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
+        configure("lib/*", "objects<=40");
+        watch = CommandLineProcess.start(folder, "check", "--watch");
+        try {
+            awaitRounds(1);
+            Path newer = Files.move(jar, jar.resolveSibling("codes-2.jar"));
+            awaitRounds(2);
+            assertThat(watch.out())
+                    .contains("Changed: codes-1.jar, codes-2.jar")
+                    .doesNotContain("Failed");
+
+            configure("lib/*", "objects<=");
+            awaitRounds(3);
+            assertThat(watch.err()).contains("postage.yaml", "objects<=");
+
+            configure("lib/codes-2.jar", "objects<=39");
+            awaitRounds(4);
+            assertThat(watch.out()).containsSubsequence("Changed: postage.yaml", "Failed");
+
+            Files.delete(newer);
+            awaitRounds(5);
+            assertThat(watch.err()).contains("codes-2.jar", "does not exist");
+        } finally {
+            watch.process().destroy();
+        }
+    }
+
+    private void configure(String library, String limit) throws IOException {
+        Files.writeString(folder.resolve("postage.yaml"), """
+                schema: 2
+                messages: 10
+                classPath: [target/classes, "%s"]
+                scenarios:
+                  - name: orders
+                    main: %s
+                    arguments: ["{n}"]
+                    limits: ["%s"]
+                """.formatted(library, EditedOrders.MAIN, limit));
     }
 
     private void awaitRounds(int count) throws Exception {
