@@ -213,6 +213,12 @@
       <classifier>runtime</classifier>
       <scope>test</scope>
     </dependency>
+    <!-- attaches its agent to a measured program -->
+    <dependency>
+      <groupId>org.mockito</groupId>
+      <artifactId>mockito-core</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- reads the markdown that is written -->
     <dependency>
       <groupId>org.commonmark</groupId>

@@ -103,7 +103,7 @@ public final class MeasuredJvmFlags {
 
     private static final List<Flag> NOTHING_LEFT = List.of(
             new Flag("-XX:-UsePerfData", "no file for monitoring tools, which a killed JVM would leave behind"),
-            new Flag("-XX:+DisableAttachMechanism", "no other tool can attach during a run"),
+            new Flag("-XX:+DisableAttachMechanism", "no other tool can attach, unless a later flag allows it"),
             new Flag("-XX:+ErrorFileToStderr", "a crash report goes to the captured output instead of a file"),
             new Flag("-XX:-CreateCoredumpOnCrash", "no core file"));
 }

@@ -20,6 +20,12 @@ public final class JvmCommands {
     /** The usual heap leaves 256 MB for old objects, which is too little for a framework and its instrumented classes. */
     private static final String SERVICE_HEAP = "-Xmx2g";
 
+    /**
+     * Lets Mockito and similar libraries attach their agent, which the fingerprint then lists. It overrides the
+     * opposite flag, which baselines record, and does nothing until something attaches.
+     */
+    private static final String ATTACH = "-XX:-DisableAttachMechanism";
+
     private JvmCommands() {}
 
     /**
@@ -44,6 +50,7 @@ public final class JvmCommands {
         }
         List<String> options = new ArrayList<>();
         MeasuredJvmFlags.of(jvm.mode().flags(jvm.java()), ownOptions).forEach(flag -> options.add(flag.word()));
+        options.add(ATTACH);
         options.addAll(jvm.pages().words());
         options.addAll(TuningFlags.words(jvm.mode()));
         if (plan.rules().clock() == Clock.WORK) {
@@ -58,9 +65,11 @@ public final class JvmCommands {
         return of(jvm.java(), complete, JvmEnvironment.measured(jvm.environment()), jvm.environment());
     }
 
-    /** Removes the flags that only affect speed from a list that is separated by spaces. */
+    /** Removes the flags that affect no count from a list that is separated by spaces. */
     public static String withoutTuning(String flags) {
-        return flags.replace(HugePages.FLAG + " ", "").replace(String.join(" ", TuningFlags.FLAGS) + " ", "");
+        return flags.replaceFirst(ATTACH + " ", "")
+                .replace(HugePages.FLAG + " ", "")
+                .replace(String.join(" ", TuningFlags.FLAGS) + " ", "");
     }
 
     /**

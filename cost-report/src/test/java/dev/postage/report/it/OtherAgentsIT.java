@@ -3,12 +3,14 @@ package dev.postage.report.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.launch.programs.Growing;
+import dev.postage.report.sample.Sources;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -59,13 +61,41 @@ final class OtherAgentsIT {
     @Test
     void aScenarioCostsTheSameWithJacoco() throws Exception {
         count(List.of(), "--save-baseline", "main").ends(0);
-        String word = "-javaagent:" + jacoco() + "=destfile=" + folder.resolve("{n}.exec");
+        String word = "-javaagent:" + jars("org.jacoco.agent").getFirst() + "=destfile=" + folder.resolve("{n}.exec");
 
         assertThat(count(List.of(word), "--baseline", "main", "--limit", "*:instructions<=+0%")
                         .ends(0)
                         .out())
                 .doesNotContain("Other agents in the measured JVM");
         assertThat(folder.resolve("8.exec")).isNotEmptyFile();
+    }
+
+    /** A mock of a class makes Mockito retransform Object, which a measured JVM starts with in instrumented form. */
+    @Tag("ci")
+    @Test
+    void aScenarioMayUseMockito() throws Exception {
+        String libraries = String.join(File.pathSeparator, jars("mockito-core|byte-buddy|objenesis"));
+        Path classes = folder.resolve("classes");
+        Sources.compile(classes, libraries, Map.of("Shop", """
+                import static org.mockito.Mockito.*;
+                public class Shop {
+                    static final class Store { int price() { throw new IllegalStateException(); } }
+                    static final Store STORE = mock(Store.class, withSettings().stubOnly());
+                    static int handle() { return STORE.price(); }
+                    public static void main(String[] args) {
+                        for (int i = Integer.parseInt(args[0]); i > 0; i--) handle();
+                    }
+                }
+                """));
+        String options =
+                "count --no-lines --at 4,8 --delivery Shop#handle --exact --limit *:calls(Shop$Store#price)<=1";
+        List<String> words = new ArrayList<>(List.of(options.split(" ")));
+        words.addAll(List.of("--", "-cp", classes + File.pathSeparator + libraries, "Shop", "{n}"));
+
+        assertThat(CommandLineRun.of(folder, words.toArray(String[]::new))
+                        .ends(0)
+                        .out())
+                .contains("(attached)");
     }
 
     /** An agent that does nothing. */
@@ -84,11 +114,10 @@ final class OtherAgentsIT {
         return jar;
     }
 
-    private static Path jacoco() {
+    /** The jars on the class path of the tests whose names begin with this pattern. */
+    private static List<String> jars(String names) {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .map(Path::of)
-                .filter(entry -> entry.getFileName().toString().startsWith("org.jacoco.agent"))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no JaCoCo agent on the class path of the tests"));
+                .filter(entry -> Path.of(entry).getFileName().toString().matches("(" + names + ").*"))
+                .toList();
     }
 }

@@ -17,4 +17,12 @@ final class TuningFlagsTest {
         assertThat(JvmCommands.withoutTuning("-da " + ours + " -XX:Tier3InvocationThreshold=1000 -Xss1m"))
                 .isEqualTo("-da -XX:Tier3InvocationThreshold=1000 -Xss1m");
     }
+
+    @Test
+    void onlyPostagesOwnPermissionToAttachIsLeftOutOfTheFingerprint() {
+        String recorded = "-XX:+DisableAttachMechanism -da -XX:-DisableAttachMechanism -Xss1m";
+
+        assertThat(JvmCommands.withoutTuning(recorded.replace("-da", "-XX:-DisableAttachMechanism -da")))
+                .isEqualTo(recorded);
+    }
 }
