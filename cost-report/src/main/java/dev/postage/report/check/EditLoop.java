@@ -116,7 +116,7 @@ public final class EditLoop {
         return ExitCode.WITHIN_LIMITS.code();
     }
 
-    /** Expands wildcards each time, because a build may replace a jar with another version. */
+    /** Listed at each look, because a build may replace a jar with another version. */
     private List<Path> classPath() {
         return job.plans().stream()
                 .map(plan -> plan.program().classPath())

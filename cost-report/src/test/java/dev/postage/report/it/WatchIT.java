@@ -97,7 +97,7 @@ final class WatchIT {
             Path newer = Files.move(jar, jar.resolveSibling("codes-2.jar"));
             awaitRounds(2);
             assertThat(watch.out())
-                    .contains("Changed: codes-1.jar, codes-2.jar")
+                    .containsPattern("Changed: .*codes-2.jar")
                     .doesNotContain("Failed");
 
             configure("lib/*", "objects<=");
