@@ -38,6 +38,10 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
 
     @Override
     public void afterProjectsRead(MavenSession session) throws MavenExecutionException {
+        if ("concurrent".equals(session.getRequest().getBuilderId())) {
+            // this builder of Maven 4 would run every step without asking the PlanListener
+            session.getRequest().setBuilderId("multithreaded");
+        }
         if (Exchange.isSet("counterparts")) {
             keepCounterparts(session);
         }
@@ -78,7 +82,7 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
         session.setProjects(built);
         List<String> goals = goals(session.getGoals(), scenarios);
         session.getGoals().stream()
-                .filter(goal -> goal.contains(":") && !goals.contains(goal))
+                .filter(goal -> Phases.isGoal(goal) && !goals.contains(goal))
                 .forEach(goal -> Exchange.report(session.getTopLevelProject().getBasedir(), "left-out", goal));
         session.getRequest().setGoals(goals);
         for (MavenProject module : session.getProjects()) {
@@ -125,14 +129,15 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
         List<String> goals = new ArrayList<>();
         boolean compiled = false;
         for (String goal : given) {
-            if (goal.contains(":")) {
+            if (Phases.isGoal(goal)) {
                 boolean prepares = !compiled && pluginsOf(goal).noneMatch(name -> isUnneeded(name, scenarios));
                 if (prepares || TEST_GOALS.matcher(goal).matches()) {
                     goals.add(goal);
                 }
-            } else if (!goal.matches("((pre|post)-)?(clean|site)|site-deploy")) {
-                goals.add(goal.replaceFirst("^(install|deploy)$", "verify").replaceFirst("^test$", phase));
-                compiled |= !goal.matches("validate|initialize|(generate|process)-(re)?sources");
+            } else if (!goal.matches("(pre-|post-|before:|after:)?(clean|site|site-deploy)")) {
+                boolean publishes = goal.matches("(before:|after:)?(install|deploy)|(after:)?(all|each)");
+                goals.add(publishes ? "verify" : goal.replaceFirst("^test$", phase));
+                compiled |= !goal.matches("(before:|after:)?(validate|initialize|(generate-|process-)?(re)?sources)");
             }
         }
         if (!compiled && goals.stream().noneMatch(TEST_GOALS.asPredicate())) {

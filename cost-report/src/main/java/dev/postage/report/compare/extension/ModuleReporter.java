@@ -3,6 +3,7 @@ package dev.postage.report.compare.extension;
 import dev.postage.report.compare.extension.shared.Exchange;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -37,10 +38,14 @@ final class ModuleReporter {
     void keepOutputInCheckout(Parameters parameters) throws ReflectiveOperationException {
         for (String name : Arrays.asList("outputDirectory", "outputFile", "webappDirectory", "assembleDirectory")) {
             Object output = parameters.value(name).orElse(null);
-            boolean isPath = output instanceof File || output instanceof String;
+            boolean isPath = output instanceof File || output instanceof Path || output instanceof String;
             if (isPath && isOutside(output.toString())) {
                 File inside = new File(module.getBuild().getDirectory(), new File(output.toString()).getName());
-                parameters.set(name, output instanceof File ? inside : inside.getPath());
+                if (output instanceof Path) {
+                    parameters.set(name, inside.toPath());
+                } else {
+                    parameters.set(name, output instanceof File ? inside : inside.getPath());
+                }
                 report("left-out", "writing to " + output);
             }
         }

@@ -28,8 +28,8 @@ final class NeededSteps {
     NeededSteps(List<MojoExecution> plan, boolean used) {
         this.plan = plan;
         this.hasIntegrationTests = plan.stream()
-                .anyMatch(
-                        step -> TestConfigurer.runsTests(step) && !phaseOf(step).equals("test"));
+                .anyMatch(step ->
+                        TestConfigurer.runsTests(step) && !Phases.of(step).equals("test"));
         this.needsPackage = used || hasIntegrationTests;
     }
 
@@ -42,16 +42,16 @@ final class NeededSteps {
         if (PUBLISHERS.matcher(nameOf(step)).matches()) {
             return false;
         }
-        if (TestConfigurer.runsTests(step)) {
+        // BuildPlanner has already chosen among the goals on the command line
+        if (TestConfigurer.runsTests(step) || step.getSource() == MojoExecution.Source.CLI) {
             return true;
         }
         // what the tests have needed must not be left running
-        boolean stops =
-                TEAR_DOWN.matcher(step.getGoal() + " " + step.getExecutionId()).find();
+        boolean stops = stops(step);
         boolean beforeTests = plan.subList(plan.indexOf(step), plan.size()).stream()
                 .anyMatch(later ->
-                        TestConfigurer.runsTests(later) && phaseOf(later).equals(phaseOf(step)));
-        switch (phaseOf(step)) {
+                        TestConfigurer.runsTests(later) && Phases.of(later).equals(Phases.of(step)));
+        switch (Phases.of(step)) {
             case "test":
                 return beforeTests || stops;
             case "prepare-package":
@@ -65,9 +65,16 @@ final class NeededSteps {
                 return beforeTests || (stops && hasIntegrationTests);
             case "verify":
                 return stops && hasIntegrationTests;
+            case "install":
+            case "deploy":
+                return false;
             default:
-                return true;
+                return Phases.leadsToTests(Phases.of(step)) || nameOf(step).startsWith("compiler:") || stops;
         }
+    }
+
+    private static boolean stops(MojoExecution step) {
+        return TEAR_DOWN.matcher(step.getGoal() + " " + step.getExecutionId()).find();
     }
 
     /**
@@ -76,14 +83,21 @@ final class NeededSteps {
      */
     private boolean hasPrepared(MojoExecution step) {
         return plan.stream()
-                .anyMatch(earlier -> phaseOf(earlier).equals("pre-integration-test")
+                .anyMatch(earlier -> Phases.of(earlier).equals("pre-integration-test")
                         && earlier.getArtifactId().equals(step.getArtifactId()));
     }
 
     /** Whether a step that is left out could have made something that tests or scenarios miss. */
     boolean mayBeMissed(MojoExecution step) {
-        return PUBLISHERS.matcher(nameOf(step)).matches()
-                || (needsPackage && phaseOf(step).endsWith("package"));
+        String phase = Phases.of(step);
+        if (PUBLISHERS.matcher(nameOf(step)).matches()) {
+            return true;
+        }
+        if (phase.endsWith("package")) {
+            return needsPackage;
+        }
+        // nothing tells what a step in a custom phase is for
+        return !phase.matches("test|.*integration-test|verify|install|deploy");
     }
 
     /**
@@ -98,10 +112,5 @@ final class NeededSteps {
     /** A step's plugin and goal, such as {@code jar:jar}. */
     static String nameOf(MojoExecution step) {
         return step.getArtifactId().replaceAll("^maven-|(-maven)?-plugin$", "") + ":" + step.getGoal();
-    }
-
-    /** Empty for a goal on the command line. */
-    private static String phaseOf(MojoExecution step) {
-        return step.getLifecyclePhase() == null ? "" : step.getLifecyclePhase();
     }
 }

@@ -19,7 +19,21 @@ final class Parameters {
     private final Object mojo;
 
     Parameters(Object mojo) {
-        this.mojo = mojo;
+        this.mojo = unwrapped(mojo);
+    }
+
+    /** Listeners get a wrapper in place of a mojo that is written for the API of Maven 4. */
+    private static Object unwrapped(Object mojo) {
+        if (mojo == null || !mojo.getClass().getName().endsWith("BuildPluginManager$MojoWrapper")) {
+            return mojo;
+        }
+        try {
+            Field wrapped = mojo.getClass().getDeclaredField("mojoV4");
+            wrapped.setAccessible(true);
+            return wrapped.get(mojo);
+        } catch (ReflectiveOperationException unknownVersion) {
+            return mojo;
+        }
     }
 
     /** Empty if it has no value. */

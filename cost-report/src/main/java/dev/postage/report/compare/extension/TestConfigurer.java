@@ -31,7 +31,7 @@ public final class TestConfigurer implements MojoExecutionListener {
             ModuleReporter reporter = new ModuleReporter(module);
             reporter.reportExecution(execution, parameters);
             // the tests may expect their data in a certain place
-            if (!String.valueOf(execution.getLifecyclePhase()).endsWith("-test-resources")) {
+            if (!Phases.of(execution).endsWith("test-resources")) {
                 reporter.keepOutputInCheckout(parameters);
             }
             if (runsTests(execution)) {

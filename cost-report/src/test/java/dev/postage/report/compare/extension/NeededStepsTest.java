@@ -69,6 +69,78 @@ final class NeededStepsTest {
                 .containsExactly(step, step);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "after:test",
+                "unit-test",
+                "after:package[100]",
+                "build",
+                "after:build",
+                "before:verify",
+                "after:integration-test",
+                "after:verify",
+                "before:install",
+                "after:deploy",
+                "each",
+                "after:each",
+                "all",
+                "after:all",
+                "ship-it",
+                ""
+            })
+    void leavesOutAScriptUnlessItsPhaseIsKnownToBeNeeded(String phase) {
+        assertThat(leftOut(true, UNIT_TESTS, INTEGRATION_TESTS, "exec:exec@" + phase))
+                .containsExactly("exec:exec");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "before:all",
+                "validate",
+                "initialize",
+                "sources",
+                "after:sources",
+                "process-resources",
+                "compile[5]",
+                "process-classes",
+                "after:compile",
+                "ready",
+                "generate-test-sources",
+                "after:test-resources",
+                "process-test-classes",
+                "before:test",
+                "before:integration-test[-1]"
+            })
+    void keepsAScriptThatPreparesTheTests(String phase) {
+        assertThat(leftOut(false, "exec:exec@" + phase, UNIT_TESTS, INTEGRATION_TESTS))
+                .isEmpty();
+    }
+
+    @Test
+    void aCustomLifecycleStillCompilesTestsAndStopsItsServer() {
+        MojoExecution script = step("exec:exec@ship", "own");
+
+        assertThat(leftOut(false, "compiler:compile@make", "surefire:test@try", "docker:stop@tidy", "exec:exec@ship"))
+                .containsExactly("exec:exec");
+        assertThat(new NeededSteps(List.of(script), false).mayBeMissed(script)).isTrue();
+    }
+
+    @Test
+    void keepsAGoalFromTheCommandLine() {
+        MojoExecution step = new MojoExecution(step("jooq:generate@", "").getPlugin(), "generate", "default-cli") {
+            @Override
+            public Source getSource() {
+                return Source.CLI;
+            }
+        };
+
+        assertThat(new NeededSteps(List.of(step), false).others()).isEmpty();
+        assertThat(Phases.isGoal("jooq-codegen:generate")).isTrue();
+        assertThat(Phases.isGoal("after:deploy")).isFalse();
+    }
+
     @Test
     void keepsTheStepsOfAnUnknownPackaging() {
         MojoExecution own = step("hpi:hpi@package", "default-hpi");
@@ -85,8 +157,8 @@ final class NeededStepsTest {
                 .others().stream().map(NeededSteps::nameOf).toList();
     }
 
-    private static MojoExecution step(String text, String id) {
-        String[] parts = text.split("[:@]", -1);
+    static MojoExecution step(String text, String id) {
+        String[] parts = text.split("[:@]", 3);
         Plugin plugin = new Plugin();
         plugin.setArtifactId("maven-" + parts[0] + "-plugin");
         MojoExecution step = new MojoExecution(plugin, parts[1], id);
