@@ -27,9 +27,6 @@ public record PostageCommand(Path jar, Path directory, BuildLog log) {
     /** Overrides for a command whose results {@link BuildReport} adds to GitHub's job summary at another time. */
     static final Map<String, String> NO_JOB_SUMMARY = Map.of(JOB_SUMMARY, "");
 
-    /** Makes a check fail on a build server if it has neither a baseline nor a limit. */
-    static final String AS_GATE = "--as-gate";
-
     /** How the lines begin in which a long command says what it is doing. A quiet build leaves them out. */
     private static final String PROGRESS = "postage: [";
 

@@ -39,7 +39,6 @@ public record ScenarioCommands(
         }
         List<String> arguments = new ArrayList<>(
                 List.of("--json", create(results).resolve("scenarios.json").toString()));
-        arguments.add(PostageCommand.AS_GATE);
         options.baseline().ifPresent(name -> arguments.addAll(List.of("--baseline", name)));
         if (!options.usesBaseline()) {
             warn("No baseline found, so growth is not checked. Save one with " + saveCommand);

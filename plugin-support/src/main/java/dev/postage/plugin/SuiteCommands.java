@@ -30,7 +30,6 @@ public record SuiteCommands(PostageCommand command, SuiteOptions options, List<C
     public CommandResult check(Path results, String saveCommand) throws PostageException {
         List<String> arguments = new ArrayList<>(List.of(
                 "--json", ScenarioCommands.create(results).resolve(RESULT).toString()));
-        arguments.add(PostageCommand.AS_GATE);
         options.baseline().ifPresent(name -> arguments.addAll(List.of("--baseline", name)));
         if (!options.usesBaseline()) {
             command.log()

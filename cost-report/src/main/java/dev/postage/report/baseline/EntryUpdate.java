@@ -39,6 +39,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
             PlatformChange.ARGUMENTS_DIGEST,
             Libraries.VERSIONS,
             StoredMetadata.DATE,
+            StoredMetadata.WORKLOAD,
             Fingerprint.JDK_CLASSES,
             StoredMetadata.SOCKET_OPTIONS,
             Fingerprint.TEST_INPUTS,

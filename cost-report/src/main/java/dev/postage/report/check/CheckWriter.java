@@ -1,5 +1,6 @@
 package dev.postage.report.check;
 
+import dev.postage.report.verdict.overall.ExitPolicy;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.Recorded;
@@ -31,10 +32,11 @@ import java.util.Set;
  *
  * @param baseline the name to save the costs under
  * @param renews whether to show how the costs differ from those that they replace
+ * @param needsLimits whether a scenario without a limit or a baseline keeps the result from passing
  * @param noAdvice the lines and methods whose waste is left out
  */
 public record CheckWriter(
-        ResultWriter writer, Baselines baselines, Optional<String> baseline, boolean renews, List<Glob> noAdvice) {
+        ResultWriter writer, Baselines baselines, Optional<String> baseline, boolean renews, boolean needsLimits, List<Glob> noAdvice) {
 
     /**
      * Fails early, before anything is measured.
@@ -72,7 +74,7 @@ public record CheckWriter(
      */
     public WrittenReport write(Report report, List<Timing> timings, Set<String> benchmarks) throws IOException {
         Draft draft = Draft.of(silenced(report)).withTimings(timings);
-        Result document = baseline.isPresent() ? draft.finish() : draft.finishCheck(/* allChanges= */ false);
+        Result document = baseline.isPresent() ? draft.finish() : draft.finishCheck(demands());
 
         writer.print(document, false);
         PrintStream table = writer.terminal();
@@ -94,7 +96,11 @@ public record CheckWriter(
 
     /** The result of a check that saves nothing. */
     Result checked(Report report) {
-        return Draft.of(silenced(report)).finishCheck(/* allChanges= */ false);
+        return Draft.of(silenced(report)).finishCheck(demands());
+    }
+
+    private ExitPolicy.Demands demands() {
+        return new ExitPolicy.Demands(/* allChanges= */ false, needsLimits);
     }
 
     private Report silenced(Report report) {
@@ -163,8 +169,8 @@ public record CheckWriter(
                     Obstacle.OtherUnit _,
                     Obstacle.OtherMessages _ -> false;
             // saving is how the user accepts further excluded classes, and renews a baseline
-            case Obstacle.LowerCoverage _, Obstacle.OutdatedBaseline _ -> false;
-            case Obstacle.OtherThreads _, Obstacle.LaterWork _, Obstacle.UnmeasuredMetric _, Obstacle.StoredState _ ->
+            case Obstacle.LowerCoverage _, Obstacle.OutdatedBaseline _, Obstacle.OtherInput _, Obstacle.SkippedMethods _ -> false;
+            case Obstacle.OtherThreads _, Obstacle.LaterWork _, Obstacle.UnmeasuredMetric _, Obstacle.StoredState _, Obstacle.StaleClasses _ ->
                 true;
         };
     }

@@ -84,7 +84,7 @@ public final class ConfigurationStarter {
             baselines.requireWritable(baseline.get());
         }
         long begin = System.nanoTime();
-        Report report = measure(plan, messages);
+        Report report = new StaleClasses(session).marked(measure(plan, messages), List.of(plan));
         Duration each = Duration.ofNanos((System.nanoTime() - begin)
                 / 4
                 / (plan.isService() ? 1 : report.results().size()));
@@ -105,7 +105,7 @@ public final class ConfigurationStarter {
         boolean slow = each.compareTo(SLOW) > 0 && !plan.isService();
         OutputFile.write(file, existing.isPresent() ? existing.get().with(starter.addedEntry()) : starter.text(slow));
         if (baseline.isPresent()) {
-            new CheckWriter(writer, baselines, Optional.empty(), false, List.of())
+            new CheckWriter(writer, baselines, Optional.empty(), false, false, List.of())
                     .save(report, baseline.get(), Set.of());
         }
         console.err()

@@ -146,9 +146,7 @@ public record Gate(
             // the scenarios that are done are written like a complete report, and the signal decides the exit code
             return writer.write(e.report());
         }
-        StaleClasses.warning(
-                        job.plans(), report.judged().stream().map(Judged::cost).toList())
-                .ifPresent(session::note);
+        report = new StaleClasses(session).marked(report, job.plans());
         Set<String> benchmarks = request.scenarios().stream()
                 .filter(each -> BenchmarkCase.isOne(each.plan()))
                 .map(each -> each.scenario().name())

@@ -1,5 +1,17 @@
 package dev.postage.report.check;
 
+import dev.postage.report.verdict.Verdict;
+import java.util.HashSet;
+import dev.postage.report.verdict.ScenarioResult;
+import java.util.TreeMap;
+import dev.postage.report.code.classpath.ClassFiles;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.console.Session;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.process.ToolProcess;
+import java.util.ArrayList;
+import dev.postage.report.verdict.Report;
+import java.io.IOException;
 import dev.postage.report.code.classpath.ClassPath;
 import dev.postage.report.code.classpath.SourceMatcher;
 import dev.postage.report.cost.Cost;
@@ -18,41 +30,98 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Notices that somebody has edited a source file and forgotten to compile it.
+ * Keeps the counts of older code from getting a verdict, when somebody has edited a source file and not compiled it.
  *
- * <p>Class files have no checksum of their source, so this goes by dates, and misses outdated classes that were copied
- * after the edit.
+ * <p>Class files have no checksum of their source. Only a source that is newer than its class is a suspect, so this
+ * misses outdated classes that were copied after the edit. Checkouts and editors also touch files without changing
+ * them, so a suspect is compiled again and compared.
  */
 final class StaleClasses {
-    private static final int MAX_NAMED = 3;
+    private final Session session;
 
-    private StaleClasses() {}
+    /** Scenarios tend to share a class path, whose sources are then searched once. */
+    private final Map<List<Path>, Sources> byClassPath = new HashMap<>();
 
-    /** Empty unless messages have run a class of the program that is older than its source. */
-    static Optional<String> warning(List<ScenarioPlan> plans, List<Cost> costs) {
-        // scenarios tend to share a class path, whose sources are then searched once
-        Map<List<Path>, SourceMatcher> matchers = new HashMap<>();
-        Set<String> seen = new TreeSet<>();
-        Set<String> files = new TreeSet<>();
+    StaleClasses(Session session) {
+        this.session = session;
+    }
+
+    /** The same report, without a verdict on the scenarios whose messages have run a stale class. */
+    Report marked(Report report, List<ScenarioPlan> plans) throws LaunchException, InterruptedException {
+        List<ScenarioResult> results = new ArrayList<>();
+        for (ScenarioResult result : report.results()) {
+            results.add(result instanceof Judged judged ? marked(judged, plans) : result);
+        }
+        return new Report(results, report.ratchet());
+    }
+
+    private Judged marked(Judged judged, List<ScenarioPlan> plans) throws LaunchException, InterruptedException {
+        Cost cost = judged.cost();
         for (ScenarioPlan plan : plans) {
-            ClassPath classPath = plan.program().classPath();
-            for (Cost cost : costs) {
-                if (programOf(cost).equals(plan.name())) {
-                    int javaRelease = cost.runs().fingerprint().javaRelease();
-                    SourceMatcher matcher = matchers.computeIfAbsent(
-                            classPath.locations(), _ -> new SourceMatcher(classPath, javaRelease));
-                    ownClasses(cost).stream()
-                            .filter(seen::add)
-                            .forEach(name -> matcher.newerSource(name).ifPresent(files::add));
-                }
+            if (programOf(cost).equals(plan.name())) {
+                ClassPath classPath = plan.program().classPath();
+                int javaRelease = cost.runs().fingerprint().javaRelease();
+                List<String> stale = byClassPath
+                        .computeIfAbsent(classPath.locations(), _ -> new Sources(classPath, javaRelease))
+                        .staleAmong(ownClasses(cost));
+                return stale.isEmpty() ? judged : judged.blockedBy(new Verdict.Obstacle.StaleClasses(stale));
             }
         }
-        if (files.isEmpty()) {
-            return Optional.empty();
+        return judged;
+    }
+
+    /** The sources of one class path. */
+    private final class Sources {
+        private final SourceMatcher matcher;
+        private final Recompiler compiler;
+        private final Set<String> examined = new HashSet<>();
+        private final Map<String, Path> stale = new TreeMap<>();
+
+        Sources(ClassPath classPath, int javaRelease) {
+            matcher = new SourceMatcher(classPath, javaRelease);
+            compiler = new Recompiler(session, classPath, new ClassFiles(classPath, javaRelease));
         }
-        return Optional.of(PlainText.abridged(List.copyOf(files), ", ", MAX_NAMED, "file")
-                + (files.size() == 1 ? " is newer than its class" : " are newer than their classes")
-                + ", so these numbers may be of older code. Build, and measure again");
+
+        /** The names of the changed source files of these top-level classes. */
+        List<String> staleAmong(Set<String> classes) throws LaunchException, InterruptedException {
+            Map<String, Path> suspects = new TreeMap<>();
+            for (String name : classes) {
+                if (examined.add(name)) {
+                    matcher.newerSource(name).ifPresent(file -> suspects.put(name, file));
+                }
+            }
+            Map<String, Boolean> sameCode = compiler.compare(suspects);
+            for (String name : suspects.keySet()) {
+                Path file = suspects.get(name);
+                boolean onlyTouched = sameCode.containsKey(name) ? sameCode.get(name) : seemsOnlyTouched(name, file);
+                if (!onlyTouched) {
+                    stale.put(name, file);
+                }
+            }
+            return stale.keySet().stream()
+                    .filter(classes::contains)
+                    .map(name -> stale.get(name).getFileName().toString())
+                    .distinct()
+                    .toList();
+        }
+
+        /** For a source that javac alone cannot compile, as with Kotlin or Lombok: it may only have been checked out. */
+        private boolean seemsOnlyTouched(String className, Path file) throws InterruptedException {
+            return matcher.fitsLines(className, file) && isCommitted(file);
+        }
+    }
+
+    private static boolean isCommitted(Path file) throws InterruptedException {
+        String name = file.getFileName().toString();
+        ProcessBuilder status = new ProcessBuilder(
+                        "git", "-c", "core.fsmonitor=", "--no-optional-locks", "--literal-pathspecs", "status", "--porcelain", "--ignored", "--", name)
+                .directory(file.getParent().toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        try (ToolProcess git = new ToolProcess(status.start())) {
+            return git.await().length == 0 && git.exitCode() == 0;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /** The name of the scenario or service that a cost belongs to. */

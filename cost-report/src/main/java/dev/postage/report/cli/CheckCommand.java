@@ -78,6 +78,7 @@ final class CheckCommand extends LaunchingCommand {
     @Override
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
         String example = "postage count -- -cp app.jar com.example.Main {n}";
+        reporting.markAsCheck();
         if (!watch.isSet()) {
             return written(example).document().exitCode();
         }

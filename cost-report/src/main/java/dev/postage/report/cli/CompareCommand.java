@@ -83,7 +83,7 @@ final class CompareCommand extends LaunchingCommand {
                         BaseChoice.mergeBase(
                                 arguments.names().stream().findFirst(),
                                 console.environment(),
-                                BuildServer.variable(console.environment()).isPresent()),
+                                console.isOnBuildServer()),
                         options.forCommits(CommitOptions.Subject.ALL, arguments, part, inPlace));
     }
 

@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.verdict.overall.ExitPolicy;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.cli.options.BaselineOptions;
 import dev.postage.report.cli.options.MetricIdConverter;
@@ -56,7 +57,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:all limits are met, or there are none",
+            "0:all limits are met, or there are none and this is no build server",
             "1:a counts file is missing or damaged, or the baseline is missing",
             "2:invalid usage",
             "3:a limit is broken",
@@ -190,10 +191,6 @@ final class ReadCommand implements Callable<Integer> {
                 new SuiteGate(console.directory(), limits, baseline, savedBaseline.map(Requests::baselineName), strict);
         gate.requireWritable();
         Reading result = check(gate, graph);
-        // only now, because a module without tests needs no baseline
-        if (baseline.isEmpty() && limits.isEmpty()) {
-            baselineOptions.requireMayOnlyCount(console);
-        }
         writer.print(result.report(), all);
         writer.writeFiles(result.report());
         if (graph.isPresent()) {
@@ -235,8 +232,10 @@ final class ReadCommand implements Callable<Integer> {
         Optional<SuiteLineCosts> lines =
                 Optional.of(suite).filter(TestedLines::areIn).map(search::in);
         Draft draft = Draft.of(TestSuite.of(judged, savedBaseline.isPresent(), lines));
-        Result report =
-                savedBaseline.isPresent() && !requireChecked ? draft.finish() : draft.finishCheck(requireChecked);
+        boolean needsLimits = savedBaseline.isEmpty() && console.isOnBuildServer();
+        Result report = savedBaseline.isPresent() && !requireChecked
+                ? draft.finish()
+                : draft.finishCheck(new ExitPolicy.Demands(requireChecked, needsLimits));
         boolean stillNeeded = graph.isPresent() || savedBaseline.isPresent();
         return new Reading(report, stillNeeded ? Optional.of(suite) : Optional.empty());
     }

@@ -107,8 +107,7 @@ final class TestMethodCommand implements Callable<Integer> {
     }
 
     private BaselinePolicy policy(TestRequest asked) throws IOException {
-        boolean onBuildServer = BuildServer.variable(console.environment()).isPresent();
-        return new BaselinePolicy(asked.test(), asked.mode(), asked.baselines(), onBuildServer);
+        return new BaselinePolicy(asked.test(), asked.mode(), asked.baselines(), console.isOnBuildServer());
     }
 
     private int check(TestRequest asked) throws LaunchException, IOException, InterruptedException {

@@ -83,7 +83,11 @@ public record Console(
 
     /** Whether progress is a line that updates itself: on a terminal, but not on a build server. */
     public boolean showsProgress() {
-        return streams.errIsTerminal && BuildServer.variable(environment).isEmpty();
+        return streams.errIsTerminal && !isOnBuildServer();
+    }
+
+    public boolean isOnBuildServer() {
+        return BuildServer.variable(environment).isPresent();
     }
 
     /** Whether the environment asks for the details of every report. */

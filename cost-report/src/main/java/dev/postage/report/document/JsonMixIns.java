@@ -359,6 +359,9 @@ final class JsonMixIns {
         @JsonSubTypes.Type(name = "other-threads", value = Obstacle.OtherThreads.class),
         @JsonSubTypes.Type(name = "later-work", value = Obstacle.LaterWork.class),
         @JsonSubTypes.Type(name = "stored-state", value = Obstacle.StoredState.class),
+        @JsonSubTypes.Type(name = "other-input", value = Obstacle.OtherInput.class),
+        @JsonSubTypes.Type(name = "skipped-methods", value = Obstacle.SkippedMethods.class),
+        @JsonSubTypes.Type(name = "stale-classes", value = Obstacle.StaleClasses.class),
         @JsonSubTypes.Type(name = "other-messages", value = Obstacle.OtherMessages.class),
         @JsonSubTypes.Type(name = "unmeasured-metric", value = Obstacle.UnmeasuredMetric.class)
     })

@@ -1,5 +1,8 @@
 package dev.postage.report.measure;
 
+import java.time.Instant;
+import dev.postage.report.runs.Workload;
+import dev.postage.report.launch.WorkloadReader;
 import dev.postage.report.code.classpath.ClassFiles;
 import dev.postage.report.code.classpath.JdkClassDigest;
 import dev.postage.report.code.classpath.UncountedCalls;
@@ -46,6 +49,7 @@ record ScenarioMeasurement(
     /** A failure is a result too, so that the other scenarios are still measured. */
     ScenarioResult result() throws InterruptedException {
         String name = planned.scenario().name();
+        Instant start = Instant.now();
         try {
             Strategies strategies = strategies();
             List<Run> made = new ArrayList<>();
@@ -60,7 +64,7 @@ record ScenarioMeasurement(
             if (spinning.isPresent()) {
                 return spinning.get();
             }
-            return judgedWithRetainedMemory(withStoredState(measurements, made), further);
+            return judgedWithRetainedMemory(withWorkload(withStoredState(measurements, made), start), further);
         } catch (LaunchException e) {
             runs.listener().failed(name, e.lastLines());
             return new Failed(name, e.getMessage(), e.kind());
@@ -71,12 +75,13 @@ record ScenarioMeasurement(
 
     /** Makes no retries and reports no failure that other scenarios could have caused. Otherwise empty unless all JVMs agree. */
     Optional<ScenarioResult> resultIfExact() throws InterruptedException {
+        Instant start = Instant.now();
         try {
             Strategies strategies = strategies();
             List<Run> made = new ArrayList<>();
             List<RunSet> measurements = execute(strategies.withoutRetries(), made);
             Optional<ScenarioResult> spinning = failureIfSpinning(measurements);
-            return spinning.isPresent() ? spinning : ifExact(strategies, withStoredState(measurements, made));
+            return spinning.isPresent() ? spinning : ifExact(strategies, withWorkload(withStoredState(measurements, made), start));
         } catch (LaunchException | RunException _) {
             return Optional.empty();
         }
@@ -126,6 +131,14 @@ record ScenarioMeasurement(
                 measurements,
                 metadata -> metadata.observing(
                         seen -> seen.withStoredMetric(metric.get().label())));
+    }
+
+    /** @param start a time before the first run */
+    private List<RunSet> withWorkload(List<RunSet> measurements, Instant start) throws LaunchException {
+        ScenarioPlan plan = planned.plan();
+        Workload workload = new WorkloadReader(plan, measurements.getFirst().upper().n(), start)
+                .read(runs.runner().hasReachedOut(plan));
+        return withMetadata(measurements, metadata -> metadata.observing(seen -> seen.withWorkload(workload)));
     }
 
     private String jdkClasses(Cost cost) throws LaunchException {

@@ -1,5 +1,8 @@
 package dev.postage.report.measure;
 
+import dev.postage.report.launch.WorkloadReader;
+import dev.postage.report.runs.Workload;
+import java.time.Instant;
 import dev.postage.agent.counts.SnapshotRequest;
 import dev.postage.report.code.classpath.ClassFiles;
 import dev.postage.report.code.classpath.OutermostMethods;
@@ -53,6 +56,7 @@ record ServiceMeasurement(
      */
     List<ScenarioResult> results(Consumer<List<ScenarioResult>> counted) throws LaunchException, InterruptedException {
         Sizes sizes = service.plan().sizes();
+        Instant start = Instant.now();
         Counted first = count(sizes, service.rules());
         RowRules same = RowRules.fixedTo(first.largest().rows());
         List<ServiceRuns> jvms = new ArrayList<>(List.of(first.largest()));
@@ -65,10 +69,12 @@ record ServiceMeasurement(
 
         List<ServiceRow> rows = rows(jvms);
         Optional<List<String>> consumers = consumers(first.largest());
+        long messages = request.series().deliveries().getLast();
+        Workload workload = new WorkloadReader(service.plan(), messages, start).read(/* mayUsePorts= */ true);
         List<Judged> judged = new ArrayList<>();
         for (ServiceRow row : rows) {
             boolean holdsRest = rows.size() == 1 || row.name().equals(ServiceRow.BACKGROUND);
-            Cost cost = cost(row, jvms, holdsRest ? consumers : Optional.empty());
+            Cost cost = cost(row, jvms, holdsRest ? consumers : Optional.empty(), workload);
             judged.add(judged(first.smaller().addedTo(cost, sizes, service.listener())));
         }
         counted.accept(withMissingEndpoints(judged));
@@ -77,9 +83,11 @@ record ServiceMeasurement(
                 new ServicePaths(service).withLines(judged, request, consumers.isPresent(), this::judged));
     }
 
-    private Cost cost(ServiceRow row, List<ServiceRuns> jvms, Optional<List<String>> consumers) {
+    private Cost cost(ServiceRow row, List<ServiceRuns> jvms, Optional<List<String>> consumers, Workload workload) {
         List<RunSet> measurements = new ArrayList<>();
         jvms.forEach(jvm -> measurements.addAll(jvm.measurements(row, consumers)));
+        measurements.replaceAll(
+                runs -> runs.withMetadata(metadata -> metadata.observing(seen -> seen.withWorkload(workload))));
         return Cost.of(Scenario.of(row.scenario(), Expectation.OPEN), List.copyOf(measurements), request.owners());
     }
 

@@ -4,6 +4,7 @@ import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.overall.ExitPolicy;
+import dev.postage.report.verdict.overall.ExitPolicy.Demands;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -111,9 +112,18 @@ public record Draft(Rows rows, Optional<Differences> differences, Set<ExitCode> 
         return finishCheck(allChanges, List.of());
     }
 
+    /** The result of a check that may also need limits. */
+    public Result finishCheck(Demands demands) {
+        return finishCheck(demands, List.of());
+    }
+
     /** Finishes the check of merged shards, given the names of the rules that only they can break. */
     public Result finishCheck(boolean allChanges, List<String> shardRules) {
-        ExitPolicy policy = GapFinder.policyFor(this, allChanges);
+        return finishCheck(new Demands(allChanges, /* limits= */ false), shardRules);
+    }
+
+    private Result finishCheck(Demands demands, List<String> shardRules) {
+        ExitPolicy policy = GapFinder.policyFor(this, demands);
         return overruledBy(policy.applying(), policy.requiresAllChanges())
                 .overruledBy(shardRules, /* required= */ true)
                 .finish();

@@ -1,5 +1,9 @@
 package dev.postage.report.result;
 
+import java.util.Map;
+import dev.postage.report.runs.ServiceRow;
+import java.util.Optional;
+import java.util.LinkedHashMap;
 import dev.postage.report.result.Result.Entry;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.overall.ExitPolicy;
@@ -16,8 +20,7 @@ import java.util.stream.Collectors;
 final class GapFinder {
     private GapFinder() {}
 
-    /** @param allChanges whether the user requires every changed method to be checked */
-    static ExitPolicy policyFor(Contents result, boolean allChanges) {
+    static ExitPolicy policyFor(Contents result, ExitPolicy.Demands demands) {
         Set<String> changedLibraries = new HashSet<>();
         for (JarChange jar : result.differences().orElse(Differences.NONE).jars()) {
             // a jar's label may also have its group or classifier
@@ -29,7 +32,7 @@ final class GapFinder {
                 methods,
                 PatchCoverage.of(result).hasUnexplainedGrowth(),
                 result.findings().stream().anyMatch(Finding::lacksCheck));
-        return new ExitPolicy(allChanges, in(result), changedLibraries, unchecked);
+        return new ExitPolicy(demands, in(result), changedLibraries, unchecked);
     }
 
     static Gaps in(Contents result) {
@@ -43,7 +46,23 @@ final class GapFinder {
                 List.copyOf(modules),
                 List.copyOf(tests),
                 result.differences().orElse(Differences.NONE).benchmarksOverBudget(),
+                unlimited(result),
                 asksForCheck(result) && !hasCheckedRow(result));
+    }
+
+    /** A limit on any row covers its service or suite, whose other rows the user has left out on purpose. */
+    private static List<String> unlimited(Contents result) {
+        Map<String, Boolean> limited = new LinkedHashMap<>();
+        for (Measured row : result.measured()) {
+            Optional<ServiceRow> service = result.rows().metadata(row).serviceRow();
+            String name = service.map(ServiceRow::service).orElse(row.name());
+            limited.merge(name, row.verdict() != Judgement.Word.NOT_CHECKED, Boolean::logicalOr);
+        }
+        for (TestSuite suite : result.suites()) {
+            boolean hasLimits = !suite.limits().isEmpty() || suite.baseline().isPresent();
+            limited.merge(suite.withLabel("the tests"), hasLimits, Boolean::logicalOr);
+        }
+        return limited.keySet().stream().filter(name -> !limited.get(name)).toList();
     }
 
     private static boolean asksForCheck(Contents result) {

@@ -53,10 +53,12 @@ public record Judgement(
     /** The verdicts, from best to worst. */
     @EnumNaming(KebabCaseStrategy.class)
     public enum Word {
-        /** All limits are met. */
+        /** There are limits, and all are met. */
         PASS,
         /** The cost is lower than in the baseline. */
         IMPROVED,
+        /** The cost was only counted: there was no limit to check it against. */
+        NOT_CHECKED,
         /** A limit is broken. */
         BREACH,
         /** There is no baseline to compare with. */
@@ -66,10 +68,15 @@ public record Judgement(
         /** The counts differ from run to run. */
         NOT_EXACT;
 
+        /** A pass needs a limit that holds. Stored results may say {@code pass} without one. */
+        Word given(List<LimitCheck> limits) {
+            return this == PASS && limits.stream().noneMatch(LimitCheck::holds) ? NOT_CHECKED : this;
+        }
+
         /** The exit code for this verdict alone, without {@code --ratchet}. */
         public ExitCode exitCode() {
             return switch (this) {
-                case PASS, IMPROVED -> ExitCode.WITHIN_LIMITS;
+                case PASS, IMPROVED, NOT_CHECKED -> ExitCode.WITHIN_LIMITS;
                 case BREACH -> ExitCode.LIMIT_BREACHED;
                 case NOT_COMPARABLE, NOT_EXACT, NO_BASELINE -> ExitCode.NOT_COMPARABLE;
             };

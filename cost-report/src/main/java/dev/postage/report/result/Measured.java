@@ -120,7 +120,7 @@ public record Measured(
 
     /** The verdict. */
     public Word verdict() {
-        return judgement.verdict();
+        return judgement.verdict().given(judgement.limits());
     }
 
     /** What a message cost in the baseline, if the two are comparable. */

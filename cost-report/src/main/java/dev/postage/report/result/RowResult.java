@@ -1,5 +1,6 @@
 package dev.postage.report.result;
 
+import dev.postage.report.verdict.overall.ExitPolicy;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
@@ -43,6 +44,7 @@ public enum RowResult {
     private static RowResult ofMeasured(Measured measured) {
         return switch (measured.verdict()) {
             case PASS, IMPROVED -> withinLimits(measured);
+            case NOT_CHECKED -> measured.judgement().limits().isEmpty() ? withinLimits(measured) : NOT_CHECKED;
             case BREACH -> OVER_LIMIT;
             case NO_BASELINE -> NO_BASELINE;
             case NOT_COMPARABLE -> NOT_COMPARABLE;
@@ -53,9 +55,6 @@ public enum RowResult {
 
     private static RowResult withinLimits(Measured measured) {
         List<LimitCheck> checks = measured.judgement().limits();
-        if (!checks.isEmpty() && measured.judgement().limits(Outcome.HELD).isEmpty()) {
-            return NOT_CHECKED;
-        }
         MetricDetails details = measured.metricDetails();
         if (!details.acceptances().isEmpty()) {
             return ACCEPTED;
@@ -86,7 +85,7 @@ public enum RowResult {
         suite.limits().stream()
                 .filter(check -> check.isWaivedBy(Waiver.ACCEPTED))
                 .forEach(check -> rows.put(check.test(), ACCEPTED));
-        if (suite.outcome() == ExitCode.NOT_COMPARABLE && !suite.checked().required()) {
+        if (suite.outcome() == ExitCode.NOT_COMPARABLE && !suite.checked().required() && !onlyCounted(suite)) {
             rows.replaceAll((_, _) -> NOT_COMPARABLE);
         }
         suite.checked()
@@ -95,6 +94,10 @@ public enum RowResult {
                 .forEach(row -> rows.put(new TestSuite.TestName(row.name(), row.descriptor()), of(row.reason())));
         suite.limits(Outcome.BROKEN).forEach(check -> rows.put(check.test(), OVER_LIMIT));
         return rows.values();
+    }
+
+    private static boolean onlyCounted(TestSuite suite) {
+        return suite.checked().missing().gapRules().contains(ExitPolicy.NO_LIMIT.name());
     }
 
     private static RowResult of(Unchecked reason) {

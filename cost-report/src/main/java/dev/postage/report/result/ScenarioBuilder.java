@@ -162,7 +162,7 @@ final class ScenarioBuilder {
     private Judgement judgement() {
         Verdict verdict = judged.verdict();
         return new Judgement(
-                word(verdict),
+                word(verdict).given(judged.checks()),
                 judged.baseline().map(this::earlier),
                 judged.checks(),
                 judged.replaced(),

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param followedTasks whether the {@code inside} methods handed a task to another thread
  * @param consumers present if a service's background or total holds the work of messages that have no row of their own;
  *     lists the methods to suggest as delivery points
+ * @param workload what it was given to do
  */
 public record Observations(
         Optional<DateRead> date,
@@ -22,7 +23,8 @@ public record Observations(
         Optional<String> storedMetric,
         List<String> socketOptions,
         boolean followedTasks,
-        Optional<List<String>> consumers) {
+        Optional<List<String>> consumers,
+        Workload workload) {
     /** The date at which a program with the fixed date starts, as people read it. */
     public static final String FIXED_DATE = "2026-10-20 10:10:10 UTC";
 
@@ -48,18 +50,22 @@ public record Observations(
     }
 
     public Observations withDateAndRandom(Optional<DateRead> read, List<String> classes) {
-        return new Observations(read, classes, storedMetric, socketOptions, followedTasks, consumers);
+        return new Observations(read, classes, storedMetric, socketOptions, followedTasks, consumers, workload);
     }
 
     public Observations withStoredMetric(String label) {
-        return new Observations(date, randomClasses, Optional.of(label), socketOptions, followedTasks, consumers);
+        return new Observations(date, randomClasses, Optional.of(label), socketOptions, followedTasks, consumers, workload);
     }
 
     Observations withSocketOptions(List<String> kinds) {
-        return new Observations(date, randomClasses, storedMetric, kinds, followedTasks, consumers);
+        return new Observations(date, randomClasses, storedMetric, kinds, followedTasks, consumers, workload);
     }
 
     Observations withConsumers(Optional<List<String>> methods) {
-        return new Observations(date, randomClasses, storedMetric, socketOptions, followedTasks, methods);
+        return new Observations(date, randomClasses, storedMetric, socketOptions, followedTasks, methods, workload);
+    }
+
+    public Observations withWorkload(Workload given) {
+        return new Observations(date, randomClasses, storedMetric, socketOptions, followedTasks, consumers, given);
     }
 }

@@ -23,6 +23,7 @@ public final class StoredMetadata {
     public static final String SOCKET_OPTIONS = "program.socketOptions";
     public static final String FOLLOWED_TASKS = "program.followedTasks";
     public static final String CONSUMERS = "program.consumers";
+    public static final String WORKLOAD = "program.inputs";
     public static final String PENDING_TASKS = "program.pendingTasks";
     public static final String LIBRARY_WARNINGS = "program.libraryWarnings";
     public static final String SERVICE = "service";
@@ -51,7 +52,8 @@ public final class StoredMetadata {
                 stored.take(STORED),
                 stored.takeList(SOCKET_OPTIONS, "; ").orElse(List.of()),
                 stored.take(FOLLOWED_TASKS).isPresent(),
-                stored.takeList(CONSUMERS, " "));
+                stored.takeList(CONSUMERS, " "),
+                stored.take(WORKLOAD).map(Workload::parse).orElse(Workload.UNKNOWN));
         long pending = stored.takeNumbers(PENDING_TASKS, 1).map(List::getFirst).orElse(0L);
         Warnings warnings = new Warnings(pending, stored.take(LIBRARY_WARNINGS));
         Optional<ServiceRow> row = stored.take(SERVICE)
@@ -97,6 +99,7 @@ public final class StoredMetadata {
         stored.putIf(!seen.socketOptions().isEmpty(), SOCKET_OPTIONS, String.join("; ", seen.socketOptions()));
         stored.putIf(seen.followedTasks(), FOLLOWED_TASKS, "true");
         seen.consumers().ifPresent(methods -> entries.put(CONSUMERS, String.join(" ", methods)));
+        stored.putIf(!seen.workload().digests().isEmpty(), WORKLOAD, seen.workload().text());
         Warnings warnings = metadata.warnings();
         stored.putIf(warnings.pendingTasks() > 0, PENDING_TASKS, Long.toString(warnings.pendingTasks()));
         warnings.libraries().ifPresent(sentences -> entries.put(LIBRARY_WARNINGS, sentences));

@@ -92,6 +92,15 @@ final class ComparabilityCheck {
         otherSizes(before, cost)
                 .filter(sizes -> !differences.contains(sizes))
                 .ifPresent(sizes -> obstacles.add(new Obstacle.OtherFingerprint(List.of(sizes))));
+        List<String> inputs = cost.runs().metadata().observations().workload().differencesFrom(
+                before.metadata().observations().workload());
+        if (!inputs.isEmpty()) {
+            obstacles.add(new Obstacle.OtherInput(inputs));
+        }
+        List<String> skipped = NamedMethods.lost(before, cost);
+        if (!skipped.isEmpty()) {
+            obstacles.add(new Obstacle.SkippedMethods(skipped));
+        }
         CoverageSize then = before.scope().coverage();
         CoverageSize now = CoverageSize.of(cost.runs());
         // hidden classes from before the agent's start are not compared: it regenerates those that a program can reach

@@ -47,6 +47,11 @@ public record Judged(
         return verdict instanceof Verdict.Improved ? with(checks, new Verdict.Pass()) : this;
     }
 
+    /** The same cost without a verdict, for a reason that was found after it was judged. */
+    public Judged blockedBy(Verdict.Obstacle obstacle) {
+        return with(checks, new Verdict.NotComparable(List.of(obstacle)));
+    }
+
     Judged with(List<LimitCheck> otherChecks, Verdict otherVerdict) {
         return new Judged(cost, baseline, build, otherChecks, replaced, otherVerdict);
     }

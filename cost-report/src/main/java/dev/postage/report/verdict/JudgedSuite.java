@@ -1,5 +1,6 @@
 package dev.postage.report.verdict;
 
+import java.util.Map;
 import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.baseline.SuiteLimits;
@@ -102,8 +103,8 @@ public record JudgedSuite(
     }
 
     /**
-     * The metrics that the baseline limits by default but that the counts files lack. They do not fail the suite, so a report has
-     * to name them.
+     * The metrics that the baseline limits by default but that the counts files lack. A report has to
+     * name them.
      */
     public List<Verdict.Obstacle.UnmeasuredMetric> skippedDefaults() {
         return tests.stream()
@@ -114,6 +115,14 @@ public record JudgedSuite(
                 .map(metric -> Verdict.Obstacle.UnmeasuredMetric.of(
                         metric, cost.problems().uncountedMetrics()))
                 .toList();
+    }
+
+    /** Whether one of the {@link #skippedDefaults} has become uncountable, and no other platform explains that. */
+    boolean hasLostMetric() {
+        Map<String, String> uncounted = cost.problems().uncountedMetrics();
+        return !uncounted.isEmpty()
+                && comparability.platform().isEmpty()
+                && skippedDefaults().stream().anyMatch(skipped -> uncounted.containsKey(skipped.metric()));
     }
 
     private Stream<MetricId> lostByPlatform(Recorded entry) {

@@ -37,12 +37,13 @@ public record JudgedTest(
      * @param edited whether it ran test code or read test data that has changed since the baseline, even if it did not
      *     grow
      * @param editedGrowth present if it has grown by enough to fail, but may do other work than at the base
+     * @param mayHideGrowth whether its edit may hide growth in the main code, and its old version cannot run to decide
      * @param contributors the changes that visibly add to its growth, if it ran several
      * @param rule the name of the {@link Rule} that has decided about it; empty before that
      */
     public record Diagnosis(
-            boolean edited, Optional<EditedGrowth> editedGrowth, List<CodeChange> contributors, Optional<String> rule) {
-        private static final Diagnosis NONE = new Diagnosis(false, Optional.empty(), List.of(), Optional.empty());
+            boolean edited, Optional<EditedGrowth> editedGrowth, boolean mayHideGrowth, List<CodeChange> contributors, Optional<String> rule) {
+        private static final Diagnosis NONE = new Diagnosis(false, Optional.empty(), false, List.of(), Optional.empty());
     }
 
     /** A test that is not known to have been edited. */
@@ -228,22 +229,27 @@ public record JudgedTest(
 
     /** The same test, marked as edited. */
     public JudgedTest asEdited() {
-        return with(new Diagnosis(true, editedGrowth(), diagnosis.contributors(), diagnosis.rule()));
+        return with(new Diagnosis(true, editedGrowth(), diagnosis.mayHideGrowth(), diagnosis.contributors(), diagnosis.rule()));
     }
 
     /** The same test with this {@link Diagnosis#rule}. */
     public JudgedTest decidedBy(String name) {
-        return with(new Diagnosis(edited(), editedGrowth(), diagnosis.contributors(), Optional.of(name)));
+        return with(new Diagnosis(edited(), editedGrowth(), diagnosis.mayHideGrowth(), diagnosis.contributors(), Optional.of(name)));
     }
 
     /** The same test with these contributors. */
     public JudgedTest grownBy(List<CodeChange> changes) {
-        return with(new Diagnosis(edited(), editedGrowth(), changes, diagnosis.rule()));
+        return with(new Diagnosis(edited(), editedGrowth(), diagnosis.mayHideGrowth(), changes, diagnosis.rule()));
     }
 
     /** The same test with this {@link #editedGrowth}. */
     public JudgedTest with(EditedGrowth growth) {
-        return with(new Diagnosis(edited(), Optional.of(growth), diagnosis.contributors(), diagnosis.rule()));
+        return with(new Diagnosis(edited(), Optional.of(growth), diagnosis.mayHideGrowth(), diagnosis.contributors(), diagnosis.rule()));
+    }
+
+    /** The same test, marked as one that {@link Diagnosis#mayHideGrowth}. */
+    public JudgedTest asDoubtful() {
+        return with(new Diagnosis(edited(), editedGrowth(), true, diagnosis.contributors(), diagnosis.rule()));
     }
 
     private JudgedTest with(Diagnosis other) {

@@ -7,6 +7,11 @@ import java.util.List;
 
 /** The rules that give a suite exit code 4 although it breaks no limit. */
 public final class SuiteGapRules {
+    public static final Rule<Facts> EDITED_TESTS = new Rule<>(
+            "doubtful edit",
+            "A test was edited since the baseline was saved, and the changed code that it runs may cost more.",
+            it -> it.suite().tests().stream().anyMatch(row -> row.diagnosis().mayHideGrowth()));
+
     public static final List<Rule<Facts>> ALL = List.of(
             new Rule<>(
                     "incomplete counts",
@@ -30,7 +35,9 @@ public final class SuiteGapRules {
                     "missing metric",
                     "A limit is on a metric that one side did not count.",
                     it -> !it.suite().missingInBaseline().isEmpty()
-                            || !it.suite().comparability().unmeasured().isEmpty()),
+                            || !it.suite().comparability().unmeasured().isEmpty()
+                            || it.suite().hasLostMetric()),
+            EDITED_TESTS,
             new Rule<>(
                     "outdated baseline",
                     "Something may have changed since a baseline was saved, and it lacks figures that could show"

@@ -108,8 +108,8 @@ public sealed interface Verdict {
         /** Whether part of the cost can still be compared, so that a limit broken by that part counts as broken. */
         default boolean ofAPart() {
             return switch (this) {
-                case OtherThreads _, OutdatedBaseline _, LaterWork _, UnmeasuredMetric _, LowerCoverage _ -> true;
-                case OtherFingerprint _, FailedClasses _, OtherUnit _, StoredState _, OtherMessages _ -> false;
+                case OtherThreads _, OutdatedBaseline _, LaterWork _, UnmeasuredMetric _, LowerCoverage _, SkippedMethods _ -> true;
+                case OtherFingerprint _, FailedClasses _, OtherUnit _, StoredState _, OtherMessages _, OtherInput _, StaleClasses _ -> false;
             };
         }
 
@@ -121,6 +121,39 @@ public sealed interface Verdict {
         record OtherFingerprint(List<Fingerprint.Difference> differences) implements Obstacle {
             public OtherFingerprint {
                 differences = List.copyOf(differences);
+            }
+        }
+
+        /**
+         * The program was given other work than when the baseline was saved.
+         *
+         * @param inputs what differs, such as {@code argument 2}; at least one
+         */
+        record OtherInput(List<String> inputs) implements Obstacle {
+            public OtherInput {
+                inputs = List.copyOf(inputs);
+            }
+        }
+
+        /**
+         * Methods that the baseline counted inside no longer run, so their work may now be done where nothing counts it.
+         *
+         * @param methods as the user named them; at least one
+         */
+        record SkippedMethods(List<String> methods) implements Obstacle {
+            public SkippedMethods {
+                methods = List.copyOf(methods);
+            }
+        }
+
+        /**
+         * The counts are those of older code, because sources were edited and not compiled.
+         *
+         * @param files the names of those sources, without folders; at least one
+         */
+        record StaleClasses(List<String> files) implements Obstacle {
+            public StaleClasses {
+                files = List.copyOf(files);
             }
         }
 

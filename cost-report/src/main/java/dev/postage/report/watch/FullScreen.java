@@ -52,7 +52,7 @@ public final class FullScreen implements AutoCloseable {
     public static boolean isAvailable(Console console) {
         return console.streams().outIsTerminal()
                 && !"dumb".equals(console.environment().get("TERM"))
-                && BuildServer.variable(console.environment()).isEmpty();
+                && !console.isOnBuildServer();
     }
 
     /** Redraws the screen at its current size. */

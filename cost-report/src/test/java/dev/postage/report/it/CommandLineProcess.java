@@ -51,6 +51,7 @@ final class CommandLineProcess {
                 .directory(directory.toFile())
                 .redirectOutput(folder.resolve("out").toFile())
                 .redirectError(folder.resolve("err").toFile());
+        CommandLineRun.leaveBuildServer(command.environment());
         command.environment().putAll(variables);
         // Reports of tests have no place in the summary of the job that runs them.
         command.environment()

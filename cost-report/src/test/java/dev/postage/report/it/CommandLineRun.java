@@ -3,6 +3,7 @@ package dev.postage.report.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import dev.postage.plugin.BuildServer;
 import dev.postage.report.cli.TestConsole;
 import dev.postage.report.launch.TestedJava;
 import dev.postage.report.sample.Printed;
@@ -39,6 +40,7 @@ record CommandLineRun(int exitCode, String out, String err) {
     /** @param variables are added to the command's environment */
     static CommandLineRun of(Path folder, Map<String, String> variables, Command command) throws IOException {
         Map<String, String> environment = new HashMap<>(System.getenv());
+        leaveBuildServer(environment);
         environment.put("JAVA_HOME", TestedJava.home().toString());
         environment.putAll(variables);
         // Reports of tests have no place in the summary of the job that runs them.
@@ -53,6 +55,11 @@ record CommandLineRun(int exitCode, String out, String err) {
         } finally {
             System.setProperty(TEMPORARY, usual);
         }
+    }
+
+    /** Removes the variables of the build server that runs the tests, so that commands behave the same everywhere. */
+    static void leaveBuildServer(Map<String, String> environment) {
+        environment.keySet().removeIf(name -> BuildServer.variable(Map.of(name, "true")).isPresent());
     }
 
     /** Checks the exit code. */

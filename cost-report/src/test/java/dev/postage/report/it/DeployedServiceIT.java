@@ -49,7 +49,7 @@ final class DeployedServiceIT {
         CommandLineRun run = count(30, "--limit", NO_LEAK, "--save-baseline", "main", "--no-lines")
                 .ends(0);
 
-        assertThat(run.out()).contains("4 pass (no limits: 3)");
+        assertThat(run.out()).contains("1 pass, 3 counted (no limits)");
         assertThat(run.err()).contains("Table.large could not be counted", "Saved baseline");
     }
 

@@ -25,12 +25,15 @@ final class GainIT {
         assertThat(run("check", "--lines", "--metric", "objects").out())
                 .containsSubsequence("by share of objects", "Orders.java:15", "Orders.java:13");
 
+        orders.edit(SLOW + " /* only a comment */");
+        assertThat(run("check").out()).startsWith("Passed");
+
         orders.edit(FAST);
-        assertThat(run("check").err()).contains("Orders.java is newer than its class");
+        assertThat(CommandLineRun.of(folder, "check").ends(4).out())
+                .contains("These counts are of older code: Orders.java has changed since the build");
 
         orders.build(FAST);
         CommandLineRun cheaper = run("check");
-        assertThat(cheaper.err()).doesNotContain("is newer");
         assertThat(cheaper.out())
                 .containsPattern("^Passed: each message does \\d+ % less work")
                 .contains("Orders.handle(Orders.java:13) no longer calls String.matches: -");

@@ -157,7 +157,7 @@ final class ReadIT {
                 .containsPattern("Shop.dear +objects +\\S+ +99\n")
                 .doesNotContainPattern("Shop.cheap +objects");
         assertThat(read(0, "--no-baseline", "--limit", "*.dear:blocks<=100").out())
-                .contains("2 pass (no limits: 1) (exit code 0)");
+                .contains("1 pass, 1 counted (no limits) (exit code 0)");
     }
 
     @Test

@@ -190,6 +190,7 @@ record ShopProject(Path folder) {
 
     private CommandLineRun run(String cache, String place, String... command) throws IOException {
         Map<String, String> variables = new HashMap<>(System.getenv());
+        CommandLineRun.leaveBuildServer(variables);
         variables.put("JAVA_HOME", TestedJava.home().toString());
         variables.put("POSTAGE_CACHE", cache);
         variables.remove("GITHUB_STEP_SUMMARY");

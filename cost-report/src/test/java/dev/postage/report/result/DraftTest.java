@@ -1,5 +1,9 @@
 package dev.postage.report.result;
 
+import dev.postage.report.verdict.overall.ExitPolicy;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.format.JUnitXml;
+import dev.postage.report.document.format.TerminalReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.sample.SampleReports;
@@ -45,6 +49,20 @@ final class DraftTest {
         assertThat(passing.with(SKIPPED_BENCHMARK).finishCheck(false).outcome()).isEqualTo(ExitCode.NOT_COMPARABLE);
         assertThat(passing.with(SKIPPED_BENCHMARK).finish().outcome()).isEqualTo(ExitCode.WITHIN_LIMITS);
         assertThat(broken.with(SKIPPED_BENCHMARK).finishCheck(false).outcome()).isEqualTo(ExitCode.LIMIT_BREACHED);
+    }
+
+    @Test
+    void aScenarioWithoutLimitsIsOnlyCountedAndKeepsABuildServersCheckFromPassing() throws Exception {
+        Result local = passing.finishCheck(new ExitPolicy.Demands(/* allChanges= */ false, /* limits= */ false));
+        Result server = passing.finishCheck(new ExitPolicy.Demands(/* allChanges= */ false, /* limits= */ true));
+
+        assertThat(local.outcome()).isEqualTo(ExitCode.WITHIN_LIMITS);
+        assertThat(ReportDocument.of(local).json()).contains("\"verdict\" : \"not-checked\"");
+        assertThat(JUnitXml.render(local)).contains("errors=\"0\" skipped=\"2\"");
+        assertThat(server.outcome()).isEqualTo(ExitCode.NOT_COMPARABLE);
+        assertThat(JUnitXml.render(server)).contains("errors=\"2\" skipped=\"0\"");
+        assertThat(TerminalReport.render(server, false))
+                .startsWith("No verdict: there is neither a limit nor a baseline for library, framework.");
     }
 
     @Test

@@ -22,24 +22,6 @@ public final class BaselineOptions {
     @Option(names = "--no-baseline", description = "Compare with no baseline, and check only fixed limits.")
     private boolean none;
 
-    /** For build plugins, which cannot see the limits of a configuration. */
-    @Option(names = "--as-gate", hidden = true)
-    private boolean gate;
-
-    /**
-     * Call this if there is neither a baseline nor a limit.
-     *
-     * @throws LaunchException for a plugin's check on a build server, which would otherwise pass for ever
-     */
-    public void requireMayOnlyCount(Console console) throws LaunchException {
-        Optional<String> server = BuildServer.variable(console.environment());
-        if (gate && server.isPresent()) {
-            throw LaunchException.notComparable("nothing was checked, because there is neither a baseline nor a limit."
-                    + " That fails on a build server (" + server.get() + " is set). Save a baseline and commit the"
-                    + " folder 'baselines', or set a limit");
-        }
-    }
-
     /** Whether the user has named a baseline. */
     boolean isNamed() {
         return name.isPresent();

@@ -117,6 +117,13 @@ public final class ReportOptions {
     @Mixin
     private TimedOption timed = new TimedOption();
 
+    private boolean isCheck;
+
+    /** Says that the command is meant to check, and so must not pass on a build server if it has only counted. */
+    public void markAsCheck() {
+        isCheck = true;
+    }
+
     /** Makes {@code --lines} the default if there is nothing to check or save. */
     public void showLinesUnlessChecking() {
         if (limits.isEmpty() && !baseline.isNamed() && savedBaseline.isEmpty() && lines.isEmpty()) {
@@ -142,12 +149,8 @@ public final class ReportOptions {
         Baselines baselines = Baselines.nextTo(selection.configuration().file());
         List<ScenarioPlan> plans =
                 selection.scenarios().stream().map(ConfiguredScenario::plan).toList();
-        Gate gate = gate(
+        return gate(
                 session, baselines, plans, choosesBaseline() ? baselines.names() : List.of(), selection.limitsGrowth());
-        if (gate.baseline().isEmpty() && limits.isEmpty() && !selection.hasLimits()) {
-            baseline.requireMayOnlyCount(session.console());
-        }
-        return gate;
     }
 
     /**
@@ -191,6 +194,7 @@ public final class ReportOptions {
                 baselines,
                 saved,
                 compared.isEmpty() && saved.isPresent() && replaces(baselines, saved.get()),
+                isCheck && session.console().isOnBuildServer(),
                 noAdvice());
         Gate.Runs runs = new Gate.Runs(
                 MetricId.requested(metrics), measurements(), prove, timed.isSet(), lineRun(saved.isPresent()));

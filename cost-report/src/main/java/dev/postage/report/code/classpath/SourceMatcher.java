@@ -63,8 +63,8 @@ public final class SourceMatcher {
         });
     }
 
-    /** The name of a class's source file, if that has been edited since the class was compiled. */
-    public Optional<String> newerSource(String className) {
+    /** A class's source file, if that has been written since the class was compiled. */
+    public Optional<Path> newerSource(String className) {
         Optional<byte[]> compiled = classes.find(className);
         Optional<String> name = compiled.flatMap(ClassFile::of).map(type -> type.parse().sourceFile);
         Optional<Path> file = name.flatMap(found -> sources.file(className, found, classes.releaseOf(className)));
@@ -73,11 +73,18 @@ public final class SourceMatcher {
                     && Files.getLastModifiedTime(file.get())
                             .toInstant()
                             .isAfter(compiledAt(className, compiled.orElseThrow()));
-            return newer ? name : Optional.empty();
+            return newer ? file : Optional.empty();
         } catch (IOException _) {
             // a build is replacing the file
             return Optional.empty();
         }
+    }
+
+    /** Whether each call of a class is on a line of this file that could make it. Most edits that move a line fail that. */
+    public boolean fitsLines(String className, Path file) {
+        Optional<ClassFile> compiled = classes.read(className);
+        Optional<SourceText> text = sources.read(file);
+        return compiled.isPresent() && text.isPresent() && fits(compiled.get().parse(), Folders.name(file), text.get());
     }
 
     private SourceVersion match(String className, String fileName) throws IOException {

@@ -68,13 +68,6 @@ public record ScenarioSelection(Configuration configuration, List<ConfiguredScen
                 "there is no scenario '" + name + "'." + Spelling.hint(name, names()) + " Available scenarios: ");
     }
 
-    /** Whether one of the scenarios has a limit. */
-    public boolean hasLimits() {
-        return scenarios.stream()
-                .anyMatch(each ->
-                        !each.limits().isEmpty() || !each.endpointLimits().isEmpty());
-    }
-
     /** Whether one of the scenarios has a limit that needs a baseline. */
     public boolean limitsGrowth() {
         return scenarios.stream()

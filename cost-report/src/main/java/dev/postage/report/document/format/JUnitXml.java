@@ -1,5 +1,7 @@
 package dev.postage.report.document.format;
 
+import dev.postage.report.result.Judgement;
+import dev.postage.report.result.RowResult;
 import dev.postage.report.document.section.comparison.FindingView;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.VerdictFormatter;
@@ -18,7 +20,8 @@ import javax.xml.stream.XMLStreamWriter;
 
 /**
  * Renders a report as JUnit XML, which every build server can show. Each scenario is a test case, and so is each suite
- * of tests. A breach is a failure, and whatever could not be measured or judged is an error.
+ * of tests. A breach is a failure, and whatever could not be measured or judged is an error. What was only counted is
+ * skipped.
  */
 public final class JUnitXml {
     private static final String SUITE = "postage";
@@ -55,6 +58,7 @@ public final class JUnitXml {
         xml.writeAttribute("tests", Integer.toString(cases.size()));
         xml.writeAttribute("failures", number(cases, Outcome.FAILURE));
         xml.writeAttribute("errors", number(cases, Outcome.ERROR));
+        xml.writeAttribute("skipped", number(cases, Outcome.SKIPPED));
         for (TestCase test : cases) {
             write(test, xml);
         }
@@ -71,6 +75,8 @@ public final class JUnitXml {
         xml.writeStartElement(test.outcome().element);
         if (test.outcome() != Outcome.PASS) {
             xml.writeAttribute("message", PlainText.printable(test.message()));
+        }
+        if (test.outcome() == Outcome.FAILURE || test.outcome() == Outcome.ERROR) {
             xml.writeAttribute("type", test.outcome().element);
         }
         xml.writeCharacters(test.output());
@@ -84,7 +90,7 @@ public final class JUnitXml {
             case Measured measured ->
                 new TestCase(
                         entry.name(),
-                        outcome(measured.verdict().exitCode()),
+                        outcome(measured, report),
                         VerdictFormatter.withMovement(measured),
                         output);
             case Failure failed -> new TestCase(entry.name(), Outcome.ERROR, failed.failure(), output);
@@ -94,6 +100,10 @@ public final class JUnitXml {
     private static TestCase testCase(TestSuite suite, Result report) {
         Outcome outcome = outcome(suite.outcome());
         String message = outcome == Outcome.FAILURE ? "over a limit" : "not comparable";
+        if (outcome == Outcome.PASS && RowResult.of(suite).stream().noneMatch(RowResult::isCompared)) {
+            outcome = Outcome.SKIPPED;
+            message = "not checked";
+        }
         String output = TerminalReport.render(report.only(suite), false);
         return new TestCase(suite.withLabel("tests and listeners"), outcome, message, output);
     }
@@ -101,6 +111,13 @@ public final class JUnitXml {
     private static String number(List<TestCase> cases, Outcome wanted) {
         return Long.toString(
                 cases.stream().filter(test -> test.outcome() == wanted).count());
+    }
+
+    private static Outcome outcome(Measured measured, Result report) {
+        if (measured.verdict() != Judgement.Word.NOT_CHECKED) {
+            return outcome(measured.verdict().exitCode());
+        }
+        return report.outcome() == ExitCode.NOT_COMPARABLE ? Outcome.ERROR : Outcome.SKIPPED;
     }
 
     private static Outcome outcome(ExitCode code) {
@@ -113,6 +130,7 @@ public final class JUnitXml {
 
     private enum Outcome {
         PASS("system-out"),
+        SKIPPED("skipped"),
         FAILURE("failure"),
         ERROR("error");
 

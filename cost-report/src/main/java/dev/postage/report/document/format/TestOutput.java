@@ -120,13 +120,13 @@ public final class TestOutput {
             case Obstacle.LaterWork _ ->
                 Stream.of(
                         "Make the test wait for this work, or name its method in the 'inside' attribute of @MessageCost.");
-            case Obstacle.FailedClasses _, Obstacle.OutdatedBaseline _ -> Stream.empty();
+            case Obstacle.FailedClasses _, Obstacle.OutdatedBaseline _, Obstacle.StaleClasses _ -> Stream.empty();
             case Obstacle.OtherFingerprint _,
                     Obstacle.LowerCoverage _,
                     Obstacle.OtherUnit _,
                     Obstacle.OtherThreads _,
                     Obstacle.StoredState _,
-                    Obstacle.OtherMessages _,
+                    Obstacle.OtherMessages _, Obstacle.OtherInput _, Obstacle.SkippedMethods _,
                     Obstacle.UnmeasuredMetric _ ->
                 Stream.of("If this change is intended, update the baseline with -Dpostage.cost=save-baseline.");
         };

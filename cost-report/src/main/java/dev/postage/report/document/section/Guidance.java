@@ -74,6 +74,12 @@ record Guidance(Result report, PatchCoverage coverage, Opening opening) {
         if (isChange()) {
             return action();
         }
+        if (NotCheckedNotes.lacksLimits(report)) {
+            return "A build server needs one: save a baseline and commit the folder 'baselines', or set a limit.";
+        }
+        if (NotCheckedNotes.hasDoubtfulEdits(report)) {
+            return "Check the change with the tests as they were. If its cost is intended, save the baseline again.";
+        }
         return report.outcome() == ExitCode.WITHIN_LIMITS ? help() : "";
     }
 

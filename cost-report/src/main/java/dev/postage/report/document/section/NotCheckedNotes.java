@@ -1,5 +1,8 @@
 package dev.postage.report.document.section;
 
+import dev.postage.report.verdict.Rule;
+import dev.postage.report.verdict.SuiteGapRules;
+import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Prominence;
@@ -51,10 +54,27 @@ final class NotCheckedNotes {
         return notes;
     }
 
+    /** Whether the result has no verdict only because something was counted without a limit. */
+    static boolean lacksLimits(Result report) {
+        return report.outcome() == ExitCode.NOT_COMPARABLE
+                && report.differences().isEmpty()
+                && !report.gaps().unlimited().isEmpty()
+                && report.measured().stream().allMatch(row -> row.verdict().exitCode() == ExitCode.WITHIN_LIMITS)
+                && (report.suites().isEmpty() || breaks(report, ExitPolicy.NO_LIMIT));
+    }
+
+    /** Whether the result has no verdict, and edited tests are a reason. */
+    static boolean hasDoubtfulEdits(Result report) {
+        return report.outcome() == ExitCode.NOT_COMPARABLE && breaks(report, SuiteGapRules.EDITED_TESTS);
+    }
+
+    private static boolean breaks(Result report, Rule<?> rule) {
+        return report.suites().stream()
+                .anyMatch(suite -> suite.checked().missing().gapRules().contains(rule.name()));
+    }
+
     private static String remedy(Result report) {
-        if (report.suites().stream()
-                .anyMatch(
-                        suite -> suite.checked().missing().gapRules().contains(ExitPolicy.UNCOUNTABLE_TESTS.name()))) {
+        if (breaks(report, ExitPolicy.UNCOUNTABLE_TESTS)) {
             return " They may use a changed method, library or resource that no other test checks. First merge a"
                     + " test of it that Postage can count.";
         }

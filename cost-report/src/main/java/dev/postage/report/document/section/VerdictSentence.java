@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  */
 record VerdictSentence(Result report, PatchCoverage coverage) {
     private static final int ERROR_WIDTH = 80;
+    private static final int MAX_NAMED = 3;
     private static final String UNCOMPARED_GROWTH = "a changed method costs more, in tests that cannot be compared";
 
     Opening opening() {
@@ -215,6 +216,13 @@ record VerdictSentence(Result report, PatchCoverage coverage) {
     }
 
     private String obstacle() {
+        if (NotCheckedNotes.lacksLimits(report)) {
+            return "there is neither a limit nor a baseline for "
+                    + PlainText.abridged(report.gaps().unlimited(), ", ", MAX_NAMED, "scenario");
+        }
+        if (NotCheckedNotes.hasDoubtfulEdits(report)) {
+            return "an edited test may hide growth in the changed code";
+        }
         if (report.gaps().everything() && NotCheckedNotes.hasUncheckedTests(report)) {
             return NotCheckedNotes.noTestChecked(report);
         }

@@ -85,7 +85,7 @@ public final class ClockNotes {
                 .isEmpty()) {
             return false;
         }
-        return measured.verdict() != Judgement.Word.PASS
+        return (measured.verdict() != Judgement.Word.PASS && measured.verdict() != Judgement.Word.NOT_CHECKED)
                 || !measured.judgement().limits(LimitCheck.Outcome.UNCHECKED).isEmpty()
                 || BaselineNotes.costDiffers(measured);
     }

@@ -19,6 +19,8 @@ public final class IncomparabilityFormatter {
     /** Old and new values that are longer than this together are shown as their difference. */
     private static final int MAX_VALUES_LENGTH = 100;
 
+    private static final int MAX_NAMED = 3;
+
     /**
      * One statement about an obstacle.
      *
@@ -56,6 +58,19 @@ public final class IncomparabilityFormatter {
                         reason(
                                 "Have the program start with an empty store, or use new IDs in each run. Random IDs need"
                                         + " the JVM option -Djava.util.secureRandomSeed=true, because Postage fixes the seeds."));
+            case Obstacle.OtherInput(List<String> inputs) ->
+                List.of(
+                        reason("The input differs from that of baseline " + baseline + " in "
+                                + PlainText.abridged(inputs, ", ", MAX_NAMED, "input") + "."),
+                        reason("Check the change with the old input first, and then save the baseline again."));
+            case Obstacle.SkippedMethods(List<String> methods) ->
+                List.of(
+                        reason("Baseline " + baseline + " counted inside " + PlainText.enumerated(methods)
+                                + ", which the messages did not run this time."),
+                        reason("Correct the names in 'inside', and save the baseline again."));
+            case Obstacle.StaleClasses(List<String> files) ->
+                List.of(reason("These counts are of older code: " + PlainText.abridged(files, ", ", MAX_NAMED, "file")
+                        + (files.size() == 1 ? " has" : " have") + " changed since the build. Build, and measure again."));
             case Obstacle.OtherThreads others -> otherThreads(others);
             case Obstacle.LaterWork later -> laterWork(later);
             case Obstacle.UnmeasuredMetric unmeasured -> List.of(reason(unmeasured(unmeasured, baseline)));

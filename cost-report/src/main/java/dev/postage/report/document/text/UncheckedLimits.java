@@ -16,11 +16,6 @@ import java.util.stream.Collectors;
 public final class UncheckedLimits {
     private UncheckedLimits() {}
 
-    /** Whether the scenario passed only because none of its limits could be checked. */
-    public static boolean nothingChecked(Measured measured) {
-        return RowResult.of(measured) == RowResult.NOT_CHECKED;
-    }
-
     /** A line for each scenario that passed with unchecked limits. */
     public static List<String> notes(Result report) {
         return report.measured().stream()
@@ -34,7 +29,8 @@ public final class UncheckedLimits {
      */
     private static Optional<String> note(Measured measured) {
         List<LimitCheck> unchecked = unchecked(measured);
-        if (measured.verdict() != Word.PASS || unchecked.isEmpty()) {
+        boolean nothingChecked = measured.verdict() == Word.NOT_CHECKED;
+        if ((measured.verdict() != Word.PASS && !nothingChecked) || unchecked.isEmpty()) {
             return Optional.empty();
         }
         String limits = "was NOT CHECKED against " + LimitFormatter.counted(unchecked);
@@ -44,7 +40,7 @@ public final class UncheckedLimits {
         // for another platform or another date, PlatformNotes or ClockNotes gives the reason
         Earlier baseline = measured.judgement().baseline().get();
         boolean lacksSpread =
-                (baseline.otherBuild().isEmpty() && !baseline.dateCorrected()) || nothingChecked(measured);
+                (baseline.otherBuild().isEmpty() && !baseline.dateCorrected()) || nothingChecked;
         return measured.before()
                 .filter(_ -> lacksSpread)
                 .map(before -> limits + ": it is declared to vary, and its spread in "

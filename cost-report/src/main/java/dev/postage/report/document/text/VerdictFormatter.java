@@ -28,6 +28,7 @@ public final class VerdictFormatter {
         PASS("pass"),
         NOTICE("notice"),
         FAIL("fail"),
+        COUNTED("counted"),
         NEW("new"),
         EDITED("edited"),
         CANNOT_TELL("cannot tell");
@@ -77,7 +78,8 @@ public final class VerdictFormatter {
 
     private static Word word(RowResult result) {
         return switch (result) {
-            case PASS, IMPROVED, NO_LIMITS -> Word.PASS;
+            case PASS, IMPROVED -> Word.PASS;
+            case NO_LIMITS -> Word.COUNTED;
             case NOTICE, ACCEPTED -> Word.NOTICE;
             case OVER_LIMIT, FAILED -> Word.FAIL;
             case NEW -> Word.NEW;

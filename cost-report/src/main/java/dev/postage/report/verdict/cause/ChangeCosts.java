@@ -82,6 +82,11 @@ final class ChangeCosts {
         return List.copyOf(costs);
     }
 
+    /** What a changed method costs in all the tests that the saved baseline has, whether they were edited or not. */
+    MethodDiff inSavedTests(CodeChange change) {
+        return totals.inSavedTests(owners.getOrDefault(change.key(), change.key()));
+    }
+
     private ChangeCost exact(CodeChange change, MethodCost now, Counts before, MethodKey key, TestCost row) {
         Counts growth = now.total().minus(before);
         long own = changes.reach().of(row).get(change).instructions();

@@ -72,6 +72,11 @@ public final class MeasuredRules {
                 .map(cause -> new EditedGrowth(worst, cause, perCall(cause, inRow)));
     }
 
+    /** Whether the edit of a test may hide a regression since a baseline was saved. */
+    public boolean mayHideGrowth(JudgedTest test) {
+        return facts.base() instanceof Base.Saved && new DoubtfulEdits(facts).mayHideGrowth(test);
+    }
+
     /** As in {@link EditedGrowth#perCall}. */
     private static List<Long> perCall(CodeChange change, List<ChangeCost> inRow) {
         return inRow.stream()

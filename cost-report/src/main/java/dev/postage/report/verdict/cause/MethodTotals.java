@@ -1,5 +1,6 @@
 package dev.postage.report.verdict.cause;
 
+import dev.postage.report.cost.Phase;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.code.changes.CodeChange;
 import dev.postage.report.cost.Metric;
@@ -34,6 +35,7 @@ final class MethodTotals {
     private final boolean knowsTotals;
 
     private final Map<MethodKey, Counts> totals = new HashMap<>();
+    private final Map<MethodKey, Counts> withEdited = new HashMap<>();
 
     /** @param rows the rows that do the same work as in the baseline */
     MethodTotals(SavedSuite baseline, SuiteCost suite, List<OwnGrowth> rows) {
@@ -125,6 +127,18 @@ final class MethodTotals {
         return new MethodDiff(new MethodCost(saved(method).orElse(Counts.ZERO)), new MethodCost(now(method)));
     }
 
+    /** Unlike the other totals, this one includes the tests that were edited. */
+    MethodDiff inSavedTests(MethodKey method) {
+        if (withEdited.isEmpty()) {
+            withEdited.putAll(totalsOf(suite.tests().stream()
+                    .filter(test -> baseline.find(test, Phase.COLD).isPresent())
+                    .toList()));
+        }
+        return new MethodDiff(
+                new MethodCost(saved(method).orElse(Counts.ZERO)),
+                new MethodCost(withEdited.getOrDefault(method, Counts.ZERO)));
+    }
+
     private Optional<Counts> saved(MethodKey method) {
         return baseline.code().totalOf(method);
     }
@@ -135,10 +149,14 @@ final class MethodTotals {
      */
     private Counts now(MethodKey code) {
         if (totals.isEmpty()) {
-            List<TestCost> costs = rows.stream().map(row -> row.cost()).toList();
-            totals.putAll(SuiteCost.methodCosts(costs));
-            totals.putAll(SuiteCost.methodTotals(costs));
+            totals.putAll(totalsOf(rows.stream().map(OwnGrowth::cost).toList()));
         }
         return totals.getOrDefault(code, Counts.ZERO);
+    }
+
+    private static Map<MethodKey, Counts> totalsOf(List<TestCost> tests) {
+        Map<MethodKey, Counts> sums = new HashMap<>(SuiteCost.methodCosts(tests));
+        sums.putAll(SuiteCost.methodTotals(tests));
+        return sums;
     }
 }

@@ -9,10 +9,17 @@ import java.util.Set;
 /**
  * Keeps a result whose rows have been judged from passing, if it has checked too little.
  *
- * @param allChanges whether the user requires every changed method to be checked
  * @param changedLibraries the artifact IDs of the libraries in which the two sides differ
  */
-public record ExitPolicy(boolean allChanges, Gaps gaps, Set<String> changedLibraries, UncheckedCode unchecked) {
+public record ExitPolicy(Demands demands, Gaps gaps, Set<String> changedLibraries, UncheckedCode unchecked) {
+    /**
+     * What a check has to cover besides the limits that it was given.
+     *
+     * @param allChanges whether the user requires every changed method to be checked
+     * @param limits whether each scenario and suite needs a limit or a baseline, because nobody reads a job that is green
+     */
+    public record Demands(boolean allChanges, boolean limits) {}
+
     /**
      * The part of a change that was not checked.
      *
@@ -20,6 +27,11 @@ public record ExitPolicy(boolean allChanges, Gaps gaps, Set<String> changedLibra
      * @param hotMethod whether a hot method may call changed code, and was not checked
      */
     public record UncheckedCode(Set<MethodKey> methods, boolean unexplainedGrowth, boolean hotMethod) {}
+
+    public static final Rule<ExitPolicy> NO_LIMIT = new Rule<>(
+            "no limit",
+            "On a build server, a scenario or suite has neither a limit nor a baseline.",
+            it -> it.demands.limits && !it.gaps.unlimited().isEmpty());
 
     static final Rule<ExitPolicy> MISSING_TESTS = new Rule<>(
             "missing tests",
@@ -53,10 +65,11 @@ public record ExitPolicy(boolean allChanges, Gaps gaps, Set<String> changedLibra
                     "No row has a result, as when every test is new, failing or edited beside a changed method. In"
                             + " `compare`, a branch with only tests and documents needs none.",
                     it -> it.gaps.everything()),
+            NO_LIMIT,
             new Rule<>(
                     "required",
                     "You passed `--require-checked`, and a changed method was not checked.",
-                    it -> it.allChanges && !it.unchecked.methods.isEmpty()),
+                    it -> it.demands.allChanges && !it.unchecked.methods.isEmpty()),
             new Rule<>(
                     "unchecked hot method",
                     "A hot method may call changed code, and no test checked it. Or no compared call of it ran a"
@@ -86,7 +99,7 @@ public record ExitPolicy(boolean allChanges, Gaps gaps, Set<String> changedLibra
 
     /** Whether a changed method that was not checked keeps the report from passing. */
     public boolean requiresAllChanges() {
-        return allChanges
+        return demands.allChanges
                 || lacksModules()
                 || unchecked.unexplainedGrowth
                 || unchecked.hotMethod

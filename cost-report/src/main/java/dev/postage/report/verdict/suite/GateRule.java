@@ -50,6 +50,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
                 checked.map(row -> row.comparesOwnCost() && changes.isEdited(OwnGrowth.of(row)) ? row.asEdited() : row);
         MeasuredRules rules = new MeasuredRules(changes, marked, base, rerun, strict);
         marked = marked.map(row -> withEditedGrowth(row, rules, checked.cost()));
+        marked = marked.map(row -> rules.mayHideGrowth(row) ? row.asDoubtful() : row);
         JudgedSuite notable = strict ? marked : marked.map(this::withoutTrifles);
         JudgedSuite small = rules.explain(notable.map(rerun::clear), GrowthSize.SMALL);
         JudgedSuite widened =

@@ -64,7 +64,7 @@ final class ContainerRowsTest {
 
     @Test
     void aContainerHasOtherDataIfItDeclaresANewTest() throws Exception {
-        assertThat(exitCode(check(BASE, GROWN + "; b=10"))).isZero();
+        assertThat(exitCode(check(BASE, GROWN + "; b=10"))).isEqualTo(4);
         assertThat(exitCode(check(BASE, GROWN + "; c=10"))).isEqualTo(3);
     }
 

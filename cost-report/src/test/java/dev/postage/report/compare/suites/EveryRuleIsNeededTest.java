@@ -32,7 +32,7 @@ final class EveryRuleIsNeededTest {
 
     /**
      * {@link ShardsTest} has the case for merged shards, {@code QueryComparisonTest} those for queries, and {@code
-     * ExitPolicyTest} that for benchmarks.
+     * ExitPolicyTest} that for benchmarks. {@code BuildServerReadTest} has the one without limits.
      */
     static Stream<Named<Rule<?>>> rules() {
         return SuiteRules.all()
@@ -40,7 +40,7 @@ final class EveryRuleIsNeededTest {
                                 ShardPolicy.RULE,
                                 QueryRules.READ_FOR_EACH_ITEM,
                                 QueryRules.LOST_CONDITION,
-                                ExitPolicy.SKIPPED_BENCHMARKS)
+                                ExitPolicy.SKIPPED_BENCHMARKS, ExitPolicy.NO_LIMIT)
                         .contains(rule))
                 .map(rule -> Named.of(rule.name(), rule));
     }

@@ -33,15 +33,15 @@ final class ExitPolicyTest {
 
     @Test
     void aBenchmarkThatWasSkippedForItsCostIsNoPass() {
-        Gaps gaps = new Gaps(List.of(), List.of(), List.of("CartBenchmark.add"), /* everything= */ false);
+        Gaps gaps = new Gaps(List.of(), List.of(), List.of("CartBenchmark.add"), List.of(), /* everything= */ false);
 
         assertThat(policy(gaps, Set.of()).applying()).containsExactly("skipped benchmarks");
     }
 
     @Test
     void theOtherModulesMustCheckTheWholeChangeIfOneIsMissing() {
-        Gaps complete = new Gaps(List.of(), List.of(), List.of(), /* everything= */ false);
-        Gaps lacking = new Gaps(List.of("app"), List.of(), List.of(), /* everything= */ false);
+        Gaps complete = new Gaps(List.of(), List.of(), List.of(), List.of(), /* everything= */ false);
+        Gaps lacking = new Gaps(List.of("app"), List.of(), List.of(), List.of(), /* everything= */ false);
 
         assertThat(policy(complete, Set.of()).requiresAllChanges()).isFalse();
         assertThat(policy(lacking, Set.of()).requiresAllChanges()).isTrue();
@@ -54,8 +54,8 @@ final class ExitPolicyTest {
             a hot method was not checked,   false, false, true
             """)
     void everyChangeMustBeCheckedIf(String story, boolean asked, boolean grown, boolean hot) {
-        Gaps none = new Gaps(List.of(), List.of(), List.of(), /* everything= */ false);
-        ExitPolicy policy = new ExitPolicy(asked, none, Set.of(), new ExitPolicy.UncheckedCode(Set.of(), grown, hot));
+        Gaps none = new Gaps(List.of(), List.of(), List.of(), List.of(), /* everything= */ false);
+        ExitPolicy policy = new ExitPolicy(new ExitPolicy.Demands(asked, /* limits= */ false), none, Set.of(), new ExitPolicy.UncheckedCode(Set.of(), grown, hot));
 
         assertThat(policy.requiresAllChanges()).as(story).isTrue();
     }
@@ -63,13 +63,13 @@ final class ExitPolicyTest {
     private static ExitPolicy withMissingTest(boolean otherLibraries) {
         MissingTests missing = new MissingTests(
                 List.of("CartTest"), /* mayHaveRunChange= */ false, Optional.empty(), Optional.empty());
-        Gaps gaps = new Gaps(List.of(), List.of(missing), List.of(), /* everything= */ false);
+        Gaps gaps = new Gaps(List.of(), List.of(missing), List.of(), List.of(), /* everything= */ false);
         return policy(gaps, otherLibraries ? Set.of("gson") : Set.of());
     }
 
     private static ExitPolicy policy(Gaps gaps, Set<String> changedLibraries) {
         ExitPolicy.UncheckedCode none =
                 new ExitPolicy.UncheckedCode(Set.of(), /* unexplainedGrowth= */ false, /* hotMethod= */ false);
-        return new ExitPolicy(/* allChanges= */ false, gaps, changedLibraries, none);
+        return new ExitPolicy(new ExitPolicy.Demands(/* allChanges= */ false, /* limits= */ false), gaps, changedLibraries, none);
     }
 }

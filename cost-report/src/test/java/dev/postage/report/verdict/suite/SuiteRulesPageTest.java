@@ -71,8 +71,10 @@ final class SuiteRulesPageTest {
             nothing compared: The base has no comparable row.
             undecided row: Chance or another platform may have broken a limit.
             missing metric: A limited metric was not counted.
+            doubtful edit: An edited test may hide growth since the baseline was saved.
             outdated baseline: The baseline lacks figures that could show growth.
             nothing checked: Every test is new, failing or edited.
+            no limit: On a build server, something has neither a limit nor a baseline.
             required: A changed method was not checked despite `--require-checked`.
             unchecked hot method: No test has checked a change that a hot method may call.
             missing module: A module is broken, and other tests do not check the whole change.

@@ -109,13 +109,11 @@ public final class CostSection {
     }
 
     private static Tone tone(Measured measured) {
-        return switch (measured.verdict()) {
-            case PASS ->
-                UncheckedLimits.nothingChecked(measured) || RowResult.of(measured) == RowResult.NOTICE
-                        ? Tone.WARNING
-                        : Tone.GOOD;
+        return switch (RowResult.of(measured)) {
+            case PASS, ACCEPTED -> Tone.GOOD;
             case IMPROVED -> Tone.IMPROVED;
-            case BREACH -> Tone.BAD;
+            case OVER_LIMIT -> Tone.BAD;
+            case NO_LIMITS -> Tone.PLAIN;
             default -> Tone.WARNING;
         };
     }

@@ -1,0 +1,118 @@
+package dev.postage.report.launch;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.Map;
+import dev.postage.report.runs.Workload;
+import org.junit.jupiter.params.provider.ValueSource;
+import dev.postage.report.runs.ThreadFilter;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import java.util.List;
+import java.nio.file.Files;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.io.TempDir;
+
+final class WorkloadReaderTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest(name = "{0} -> {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            Shop {n} 100                    | Shop {n} 10                      | argument 2
+            Shop --rows=12345 {n}           | Shop --rows=1234 {n}             | argument 1
+            Shop {n} json                   | Shop {n} protobuf                | argument 2
+            Shop {n} large                  | Shop {n} small                   | argument 2
+            Shop {n}                        | Shop {n} --fast                  | argument 2
+            Shop {n} 2000                   | Shop {n} 4000                    | argument 2
+            -Dcodec=avro Shop {n}           | -Dcodec=json Shop {n}            | -Dcodec
+            -Drows=100 Shop {n}             | -Drows=1234 Shop {n}             | -Drows
+            Shop {n} --port 8080            | Shop {n} --port 9090             |
+            Shop {n} localhost 5000         | Shop {n} localhost 6000          |
+            Shop {n} amqp://one:5672/orders | Shop {n} amqp://other:80/orders  |
+            Shop {n} /home/ann/out          | Shop {n} /builds/7/out           |
+            Shop {n} --user ann             | Shop {n} --user bob              |
+            Shop {n} 100                    | Shop {n} {env:ROWS}              |
+            """)
+    void namesTheArgumentsThatChangeTheWork(String before, String now, String difference) throws Exception {
+        assertThat(read(now).differencesFrom(read(before)))
+                .isEqualTo(difference == null ? List.of() : List.of(difference));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Shop {n} tulip-garden%s", "Shop {n} --pin 471%s", "Shop {n} 48291%s", "-Ddb.password=abc%s Shop"})
+    void aSecretLeavesNoTrace(String command) throws Exception {
+        assertThat(read(command.formatted(7))).isEqualTo(read(command.formatted(8)));
+    }
+
+    @Test
+    void aNumberMayBeAPortIfTheProgramReachesOut() throws Exception {
+        Workload before = reader("Shop {n} 8080", Instant.now()).read(/* mayUsePorts= */ true);
+
+        assertThat(reader("Shop {n} 9090", Instant.now()).read(true).differencesFrom(before)).isEmpty();
+        assertThat(reader("Shop {n} 80", Instant.now()).read(true).differencesFrom(before)).hasSize(1);
+        assertThat(read("Shop {n} 8080").differencesFrom(before)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {50, 5_000})
+    void aFileCountsByItsContentWhateverItsPlaceAndLineEndings(int lines) throws Exception {
+        Files.writeString(folder.resolve("capture.txt"), "8=FIX.4.4|35=D\n".repeat(lines));
+        Workload before = read("Shop capture.txt {n}");
+        Path copy = Files.writeString(folder.resolve("copy.txt"), "\ufeff" + "8=FIX.4.4|35=D\r\n".repeat(lines));
+
+        assertThat(read("Shop " + copy + " {n}").differencesFrom(before)).isEmpty();
+
+        Files.writeString(folder.resolve("capture.txt"), "8=FIX.4.4|35=F\n".repeat(lines));
+        assertThat(read("Shop capture.txt {n}").differencesFrom(before)).containsExactly("argument 1 (capture.txt)");
+    }
+
+    @Test
+    void aFolderCountsByItsVisibleFiles() throws Exception {
+        Path orders = Files.createDirectory(folder.resolve("orders"));
+        Files.writeString(orders.resolve("1.json"), "{}".repeat(100));
+        Workload before = read("-Dinput=orders Shop {n}");
+        Files.writeString(orders.resolve(".DS_Store"), "icons");
+
+        assertThat(read("-Dinput=orders Shop {n}").differencesFrom(before)).isEmpty();
+
+        Files.writeString(orders.resolve("2.json"), "[]".repeat(100));
+        assertThat(read("-Dinput=orders Shop {n}").differencesFrom(before)).containsExactly("-Dinput (orders)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void aPasswordInAFileLeavesNoTrace(int otherSettings) throws Exception {
+        String others = "pool.size=10\n".repeat(otherSettings);
+        Files.writeString(folder.resolve("db.properties"), others + "db.password=tulip-garden7\n");
+        Workload before = read("Shop db.properties {n}");
+        Files.writeString(folder.resolve("db.properties"), others + "db.password=rose-bed12\n");
+
+        assertThat(read("Shop db.properties {n}")).isEqualTo(before);
+    }
+
+    @Test
+    void neitherOutputNorTheProjectIsInput() throws Exception {
+        Path result = Files.writeString(folder.resolve("result.txt"), "a".repeat(200));
+        Instant beforeRuns = Files.getLastModifiedTime(result).toInstant().minusSeconds(1);
+        Files.createDirectory(folder.resolve("classes"));
+
+        assertThat(reader("Shop result.txt . classes", beforeRuns).read(false).digests())
+                .contains(Map.entry("1", "*"), Map.entry("2", "*"), Map.entry("3", "*"));
+    }
+
+    @Test
+    void anOlderBaselineMatchesAnyWork() throws Exception {
+        assertThat(read("Shop {n} 100").differencesFrom(Workload.UNKNOWN)).isEmpty();
+    }
+
+    private Workload read(String command) throws LaunchException {
+        return reader(command, Instant.now()).read(/* mayUsePorts= */ false);
+    }
+
+    private WorkloadReader reader(String command, Instant start) {
+        Program program = new Program(List.of(("-cp classes " + command).split(" ", -1)), folder);
+        return new WorkloadReader(
+                new ScenarioPlan("shop", program, List.of(), List.of(), ThreadFilter.standard()), 2_000, start);
+    }
+}
