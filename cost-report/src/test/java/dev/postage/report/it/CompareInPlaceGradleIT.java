@@ -87,13 +87,31 @@ final class CompareInPlaceGradleIT {
     }
 
     @Test
-    void aTestThatFailsOnlyWithTheAgentLeavesAPassingBuild() throws Exception {
+    void aTestThatFailsOnlyWithTheAgentLeavesAPassingBuildInWhichEachOtherTaskRanOnce() throws Exception {
         shop.test("app", "test", "HurryTest", "org.junit.Assert.assertFalse(COUNTED);");
-        shop.write("app/build.gradle", "jar.mustRunAfter test");
+        Path log = shop.folder().resolve("log");
+        shop.test("core", "test", "TillTest", "Till.add();");
+        shop.write("app/build.gradle", """
+                // only the working tree has the file err
+                def log = rootProject.file('err').exists() ? file('%s') : file('build/log')
+                ['announce', 'startDb', 'stopDb', 'notifyTeam', 'ship'].each { name ->
+                    task(name).doLast { log.parentFile.mkdirs(); log << name + ' ' }
+                }
+                startDb.mustRunAfter announce
+                test.dependsOn ':core:test', announce, startDb
+                test.finalizedBy stopDb, notifyTeam
+                notifyTeam.mustRunAfter stopDb
+                jar.mustRunAfter test
+                ship.mustRunAfter build, stopDb
+                """.formatted(log));
         shop.commit();
         shop.till("app", FEW - 1);
 
-        assertThat(compare(0, "build").out()).containsSubsequence("adds FAILED", "BUILD SUCCESSFUL", "NOT CHECKED");
+        assertThat(compare(0, "clean", "build", "ship").out())
+                .containsSubsequence("adds FAILED", "BUILD SUCCESSFUL", "NOT CHECKED");
+        assertThat(log).hasContent("announce startDb stopDb notifyTeam startDb stopDb ship ");
+        assertThat(tree.resolve("core/build/test-results/test/TEST-core.TillTest.xml"))
+                .exists();
         assertThat(tree.resolve("app/build/libs/app.jar")).exists();
         assertThat(tree.resolve("app/build/test-results/test/TEST-app.HurryTest.xml"))
                 .content()

@@ -61,16 +61,38 @@ final class CompareInPlaceIT {
     }
 
     @Test
-    void aTestThatFailsOnlyWithTheAgentLeavesAPassingBuildAndTheLaterModulesAreCounted() throws Exception {
+    void aTestThatFailsOnlyWithTheAgentLeavesAPassingBuildInWhichEachOtherStepRanOnce() throws Exception {
         modules("", "", "org.junit.Assert.assertFalse(COUNTED);", "");
-        plugins("a", plugin("shade", "3.6.0", "package", "shade", """
+        Path steps = folder.resolve("steps");
+        Path repository = folder.resolve("repository");
+        shop.addToPom("</plugins>", plugin("antrun", "3.1.0", "install", "run", """
+                <target><echo file="%s" append="true" message="${project.artifactId} "/></target>
+                """.formatted(steps)));
+        shop.write("c/pom.xml", MODULE.formatted("c").replace("</project>", """
+                <dependencies>%s</dependencies></project>
+                """.formatted(
+                        MavenShop.dependency("com.acme:a:1"))));
+        shop.test("c", "test", "UseTest", """
+                org.junit.Assert.assertTrue(System.getProperty("java.class.path").contains("a-1.jar"));""");
+        plugins(
+                "a",
+                plugin("jar", "3.4.2", "package", "test-jar", ""),
+                plugin("shade", "3.6.0", "package", "shade", """
                 <createDependencyReducedPom>false</createDependencyReducedPom>
                 <relocations><relocation>
                   <pattern>a.</pattern><shadedPattern>a.own.</shadedPattern>
                 </relocation></relocations>
                 """));
 
-        CommandLineRun run = compare(0, Map.of(), "--", "package");
+        CommandLineRun run = compare(
+                0,
+                Map.of(),
+                "--",
+                "clean",
+                "deploy",
+                "-Dmaven.install.skip",
+                "-DdeployAtEnd",
+                "-DaltDeploymentRepository=own::" + repository.toUri());
 
         assertThat(takeRuns())
                 .containsExactly(
@@ -78,7 +100,6 @@ final class CompareInPlaceIT {
                         "b counted in place",
                         "b",
                         "b counted",
-                        "a in place",
                         "b in place",
                         "c counted in place",
                         "b counted");
@@ -86,10 +107,13 @@ final class CompareInPlaceIT {
         assertThat(folder.resolve("shop/b/target/surefire-reports/TEST-b.TillTest.xml"))
                 .content()
                 .contains("failures=\"0\"");
-        assertThat(folder.resolve("shop/c/target/c-1.jar")).exists();
-        try (ZipFile jar = new ZipFile(folder.resolve("shop/a/target/a-1.jar").toFile())) {
+        assertThat(steps).hasContent("shop a b c ");
+        assertThat(repository.resolve("com/acme/a/1/a-1-tests.jar")).exists();
+        assertThat(repository.resolve("com/acme/c/1/c-1.jar")).exists();
+        try (ZipFile jar =
+                new ZipFile(repository.resolve("com/acme/a/1/a-1.jar").toFile())) {
             assertThat(jar.stream().map(ZipEntry::getName))
-                    .as("a jar that both builds have shaded")
+                    .as("a jar that the first run has shaded, and the second has uploaded")
                     .contains("a/own/Till.class");
         }
     }

@@ -39,6 +39,8 @@ import java.util.stream.Stream;
  *   <li>{@code locale}: the value of {@code LC_ALL}, if the build must have that of an {@link InPlaceBuild}
  *   <li>{@code in-place}: set for such a build, which only gets the agent and the shard
  *   <li>{@code counted}: a module's folder and an execution or task whose tests now run without the agent
+ *   <li>{@code finished}, {@code sets-properties}, {@code made}: these facts of the {@link EarlierRuns}
+ *   <li>{@code failed}: the folders of the modules whose tests run again in place
  *   <li>{@code trial}: set if the agent must come without the allowances of a copy, as it does in place
  *   <li>{@code unsplit}: the folders of the modules whose tests all run in the first shard
  *   <li>{@code crash}: a pattern for the message of a crashed test JVM
@@ -56,7 +58,9 @@ import java.util.stream.Stream;
  *   <li>{@code testing}, {@code tested}: a run of tests begins or ends, with the milliseconds since the epoch
  *   <li>{@code running}: the plugin, task or test class that has just begun
  *   <li>{@code scaffolding}: the module is one of the {@link SupportModules}
- *   <li>{@code reactor}: the tool has read all build files
+ *   <li>{@code loaded}, {@code reactor}: the tool has loaded the extension, and has read all build files
+ *   <li>in place: {@code finished}, a step or task that has succeeded; {@code sets-properties}, a step that has changed
+ *       its module's properties; {@code made}, the kind and path of a file that steps have registered with Maven
  *   <li>in place: {@code counting}, an execution or task that has the agent; {@code uncounted}, why one cannot have it;
  *       {@code tests-failed}, the module's tests have ended the build; {@code goal}, a default goal or task that it
  *       runs; {@code unsplit}, a coverage rule needs all of the module's tests;

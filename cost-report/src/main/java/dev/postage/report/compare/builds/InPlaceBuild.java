@@ -30,7 +30,7 @@ public final class InPlaceBuild {
     private final Map<String, String> environment;
     private final Steps steps;
     private final Cleanup cleanup;
-    private final List<String> counted = new ArrayList<>();
+    private final EarlierRuns earlier = new EarlierRuns();
     private OptionalInt exitCode = OptionalInt.empty();
 
     private Optional<String> failure = Optional.empty();
@@ -48,7 +48,8 @@ public final class InPlaceBuild {
     /** Makes attempts with the tests that a comparison has chosen. */
     public interface Runs {
         /**
-         * Runs the build. The tests that an earlier run has counted run without the agent.
+         * Runs the build, or continues it: the steps that an earlier run has finished are left out, and the tests that
+         * have failed run without the agent.
          *
          * @return empty if the build has not loaded Postage
          * @throws LaunchException if it cannot be started
@@ -116,23 +117,25 @@ public final class InPlaceBuild {
     Optional<Attempt> run(BuildExchange exchange, Build build, int number)
             throws LaunchException, IOException, InterruptedException {
         exchange.set("in-place", true);
-        exchange.set("counted", counted);
+        earlier.writeTo(exchange);
+        boolean first = exitCode.isEmpty();
         int code = start(
-                "run " + number + (counted.isEmpty() ? ", to count your change" : ", in case the agent broke tests")
-                        + ": running your build",
+                "run " + number
+                        + (first
+                                ? ", to count your change: running your build"
+                                : ", as the agent broke tests: continuing your build"),
                 tool.withPostage(MavenTool.withExtensionsOf(environment, arguments), exchange),
                 Map.of(BuildExchange.VARIABLE, exchange.folder().toString()));
-        Facts facts = exchange.facts();
-        if (code != 0 && !facts.has("reactor")) {
+        exitCode = OptionalInt.of(code);
+        Facts facts = earlier.completed(exchange.facts());
+        if (code != 0 && first && failedBeforeAnyStep(facts)) {
             // Postage's extension or script may be the cause, so the user is still owed a build
             exitCode = OptionalInt.empty();
             throw new LaunchException("it did not start with Postage, but then passed without it. Run the job again");
         }
-        exitCode = OptionalInt.of(code);
         if (!facts.has("output")) {
             return Optional.empty();
         }
-        facts.withKey("counting").forEach(fact -> counted.add(fact.module() + "\t" + fact.value()));
         BuildResult result = build.readInPlace(tool, root, facts);
         List<BuildResult.Outcome> failed = result.outcomes().stream()
                 .filter(test -> test.status() == Status.FAILED || test.status() == Status.RETRIED)
@@ -141,7 +144,10 @@ public final class InPlaceBuild {
         Set<Path> troubled = new HashSet<>(facts.modulesWith("tests-failed"));
         troubled.addAll(facts.modulesWith("crashed"));
         failed.forEach(test -> troubled.add(test.module()));
-        boolean suspect = !troubled.isEmpty() && facts.modulesWith("counting").containsAll(troubled);
+        earlier.add(facts, troubled);
+        boolean suspect = !troubled.isEmpty()
+                && facts.modulesWith("counting").containsAll(troubled)
+                && !failedElsewhere(facts, troubled);
         // a module that was only skipped has no reason, and a failed test may have been ignored
         boolean brokeDown =
                 facts.has("crashed") || !facts.values("broken").stream().allMatch(String::isEmpty);
@@ -152,6 +158,21 @@ public final class InPlaceBuild {
                 ? Optional.of("a test JVM broke down with the agent")
                 : facts.values("uncounted").stream().findFirst();
         return Optional.of(new Attempt(result, code == 0, suspect, facts.has("retries-fail"), uncounted));
+    }
+
+    /** A build that has not loaded Postage, as when its wrapper starts a container, may have run any of its steps. */
+    static boolean failedBeforeAnyStep(Facts facts) {
+        return facts.has("loaded") && !facts.has("reactor");
+    }
+
+    /**
+     * Whether a step of another module has failed on its own, and so would only be repeated in vain. If the build
+     * ignores failed tests, that step may be a coverage rule that has missed them.
+     */
+    static boolean failedElsewhere(Facts facts, Set<Path> troubled) {
+        return (facts.has("tests-failed") || facts.has("crashed"))
+                && facts.withKey("broken")
+                        .anyMatch(step -> !step.value().isEmpty() && !troubled.contains(step.module()));
     }
 
     private static String described(BuildResult.Outcome test) {

@@ -37,6 +37,11 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
     public BuildPlanner() {}
 
     @Override
+    public void afterSessionStart(MavenSession session) {
+        Exchange.report(new File("").getAbsoluteFile(), "loaded", "");
+    }
+
+    @Override
     public void afterProjectsRead(MavenSession session) throws MavenExecutionException {
         if ("concurrent".equals(session.getRequest().getBuilderId())) {
             // this builder of Maven 4 would run every step without asking the PlanListener
@@ -176,6 +181,7 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
     public void afterSessionEnd(MavenSession session) {
         for (MavenProject module : session.getProjects()) {
             InPlaceListener.after(module);
+            ModuleProgress.of(module).end(session);
             new ModuleReporter(module).reportModel();
             BuildSummary summary = session.getResult().getBuildSummary(module);
             if (summary instanceof BuildFailure) {

@@ -15,7 +15,7 @@ final class InPlaceListener {
         Parameters parameters = new Parameters(event.getMojo());
         String step = NeededSteps.nameOf(event.getExecution());
         try {
-
+            ModuleProgress.of(event.getProject()).begin(event.getExecution(), parameters);
             new ModuleReporter(event.getProject()).reportExecution(event.getExecution(), parameters);
             if (TestConfigurer.runsTests(event.getExecution())) {
                 TestConfigurer.reportClassPath(event.getProject());
@@ -24,9 +24,6 @@ final class InPlaceListener {
                     && !parameters.get("skip").equals("true")) {
                 // the probes are in the class files, where the agent cannot distinguish them from the user's code
                 Exchange.report(event.getProject().getBasedir(), "uncounted", "JaCoCo instruments the classes offline");
-            } else if (step.equals("jar:jar") && Exchange.isSet("counted")) {
-                // a plugin that edits the jar, such as Shade, must not get the one that it edited in the first run
-                parameters.set("forceCreation", true);
             }
         } catch (ReflectiveOperationException
                 | IOException

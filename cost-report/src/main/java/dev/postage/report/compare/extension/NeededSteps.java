@@ -1,5 +1,6 @@
 package dev.postage.report.compare.extension;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ final class NeededSteps {
     private static final Pattern PUBLISHERS = Pattern.compile("install:install|(deploy|jib|release):.*"
             + "|(docker|dockerfile|k8s|oc):(build|tag)|spring-boot:build-image.*|.*:(docker|push|publish|upload).*");
 
+    private static final Pattern SET_UP = Pattern.compile("\\bstart|Start|\\bup\\b");
     private static final Pattern TEAR_DOWN = Pattern.compile("(?i)stop|down\\b|kill|undeploy");
 
     private final List<MojoExecution> plan;
@@ -38,8 +40,24 @@ final class NeededSteps {
         return plan.stream().filter(step -> !isNeeded(step)).collect(Collectors.toList());
     }
 
+    /** The needed steps that start the servers of the tests, fill them and stop them. */
+    List<MojoExecution> servers() {
+        List<MojoExecution> servers = new ArrayList<>();
+        boolean started = false;
+        for (MojoExecution step : plan) {
+            String phase = Phases.of(step);
+            boolean isOther = TestConfigurer.runsTests(step) || phase.endsWith("package") || !isNeeded(step);
+            started |= !isOther && (starts(step) || phase.equals("pre-integration-test"));
+            // a goal on the command line may do anything
+            if (started && !isOther && (!phase.isEmpty() || starts(step) || stops(step))) {
+                servers.add(step);
+            }
+        }
+        return servers;
+    }
+
     private boolean isNeeded(MojoExecution step) {
-        if (PUBLISHERS.matcher(nameOf(step)).matches()) {
+        if (publishes(step)) {
             return false;
         }
         // BuildPlanner has already chosen among the goals on the command line
@@ -73,6 +91,14 @@ final class NeededSteps {
         }
     }
 
+    static boolean publishes(MojoExecution step) {
+        return PUBLISHERS.matcher(nameOf(step)).matches();
+    }
+
+    private static boolean starts(MojoExecution step) {
+        return SET_UP.matcher(step.getGoal() + " " + step.getExecutionId()).find();
+    }
+
     private static boolean stops(MojoExecution step) {
         return TEAR_DOWN.matcher(step.getGoal() + " " + step.getExecutionId()).find();
     }
@@ -90,7 +116,7 @@ final class NeededSteps {
     /** Whether a step that is left out could have made something that tests or scenarios miss. */
     boolean mayBeMissed(MojoExecution step) {
         String phase = Phases.of(step);
-        if (PUBLISHERS.matcher(nameOf(step)).matches()) {
+        if (publishes(step)) {
             return true;
         }
         if (phase.endsWith("package")) {

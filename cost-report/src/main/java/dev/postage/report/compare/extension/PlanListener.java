@@ -7,9 +7,13 @@ import org.apache.maven.execution.ProjectExecutionEvent;
 import org.apache.maven.execution.ProjectExecutionListener;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.project.MavenProject;
+import org.apache.maven.project.MavenProjectHelper;
 
 /** Gets the steps of each module just before they run. Only then are the default phases of all goals known. */
 public final class PlanListener implements ProjectExecutionListener {
+
+    /** Maven injects it, as {@code components.xml} asks. */
+    private MavenProjectHelper helper;
 
     /** Maven creates it. */
     public PlanListener() {}
@@ -23,6 +27,7 @@ public final class PlanListener implements ProjectExecutionListener {
             if (Exchange.isSet("shard")) {
                 new ShardClasses(module).adapt(plan, session);
             }
+            ModuleProgress.of(module).resume(plan, helper);
             return;
         }
         boolean used = Exchange.isSet("scenarios") || session.getProjects().size() > 1;

@@ -39,15 +39,19 @@ public final class TestConfigurer implements MojoExecutionListener {
                 configureTests(event, parameters);
             } else if (execution.getArtifactId().equals("jacoco-maven-plugin")) {
                 configureCoverage(module, execution, parameters);
-            } else if (execution.getArtifactId().equals("maven-compiler-plugin") && Exchange.isSet("modules")) {
-                // it stays in the build, because siblings only find the classes of a module that has passed this phase
-                parameters.set(execution.getGoal().equals("compile") ? "skipMain" : "skip", true);
+            } else if (RepeatedSteps.compiles(execution) && Exchange.isSet("modules")) {
+                skipCompiler(execution, parameters);
             } else if (execution.getGoal().equals("build-classpath")) {
                 reportClassPath(module);
             }
         } catch (ReflectiveOperationException | IOException | DependencyResolutionRequiredException e) {
             throw new MojoExecutionException("Postage cannot configure this plugin: " + e, e);
         }
+    }
+
+    /** It stays in the build, because siblings only find the classes of a module that has passed its phase. */
+    static void skipCompiler(MojoExecution execution, Parameters parameters) throws ReflectiveOperationException {
+        parameters.set(execution.getGoal().equals("compile") ? "skipMain" : "skip", true);
     }
 
     static void reportClassPath(MavenProject module) throws DependencyResolutionRequiredException {
@@ -138,15 +142,22 @@ public final class TestConfigurer implements MojoExecutionListener {
     @Override
     public void afterMojoExecutionSuccess(MojoExecutionEvent event) {
         if (Exchange.isSet("in-place")) {
-            InPlaceListener.after(event.getProject());
-        } else if (runsTests(event.getExecution())) {
-            Exchange.report(event.getProject().getBasedir(), "tested", System.currentTimeMillis());
+            ModuleProgress.of(event.getProject()).finish(event.getExecution());
         }
+        after(event);
     }
 
     @Override
     public void afterExecutionFailure(MojoExecutionEvent event) {
-        afterMojoExecutionSuccess(event);
+        after(event);
+    }
+
+    private static void after(MojoExecutionEvent event) {
+        if (Exchange.isSet("in-place")) {
+            InPlaceListener.after(event.getProject());
+        } else if (runsTests(event.getExecution())) {
+            Exchange.report(event.getProject().getBasedir(), "tested", System.currentTimeMillis());
+        }
     }
 
     static boolean runsTests(MojoExecution execution) {

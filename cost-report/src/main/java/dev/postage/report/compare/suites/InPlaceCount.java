@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 
 /**
  * Counts the tests in the user's own build. A build that fails stays failed, unless an {@link AgentTrial} proves that
- * the agent has caused that: then it runs again without the agent for those tests, and leaves the outputs of a passing
- * build. It counts once, and is not thread-safe.
+ * the agent has caused that: then it continues with those tests, now without the agent, and with the steps that have
+ * not run yet. It counts once, and is not thread-safe.
  */
 public final class InPlaceCount {
 

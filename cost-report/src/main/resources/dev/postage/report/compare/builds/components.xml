@@ -15,6 +15,12 @@
       <role>org.apache.maven.execution.ProjectExecutionListener</role>
       <role-hint>postage</role-hint>
       <implementation>dev.postage.report.compare.extension.PlanListener</implementation>
+      <requirements>
+        <requirement>
+          <role>org.apache.maven.project.MavenProjectHelper</role>
+          <field-name>helper</field-name>
+        </requirement>
+      </requirements>
     </component>
   </components>
 </component-set>

@@ -120,7 +120,8 @@ final class InPlaceRun {
     }
 
     private void count(Test test, List<Test> tests) {
-        if (test.getCandidateClassFiles().isEmpty()) {
+        // a task that an earlier run has finished has no actions
+        if (test.getActions().isEmpty() || test.getCandidateClassFiles().isEmpty()) {
             return;
         }
         Project project = test.getProject();

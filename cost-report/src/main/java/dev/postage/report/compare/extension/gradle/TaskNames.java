@@ -36,6 +36,16 @@ final class TaskNames {
         return name.matches("(?i).*(stop|down|remove|kill|clean).*");
     }
 
+    /** The application plugin's {@code startScripts} only writes files. */
+    static boolean startsServer(String name) {
+        return name.matches("start([A-Z].*)?|.*(Start|Up)([A-Z].*)?") && !name.endsWith("Scripts");
+    }
+
+    /** Unlike {@link #stops}, this excludes the tasks that delete files. */
+    static boolean stopsServer(String name) {
+        return name.matches("(stop|kill|shutdown)([A-Z].*)?|.*(Stop|Down|Shutdown)([A-Z].*)?");
+    }
+
     static boolean sends(String name) {
         return name.matches("(deploy|publish|upload|push)([A-Z].*)?");
     }

@@ -16,8 +16,7 @@ public final class CountingArguments {
 
     /** Whether an execution or task of the user's own build needs the agent, since no earlier run has counted it. */
     public static boolean areWanted(File module, String execution) {
-        return Exchange.isSet("agent")
-                && !Exchange.setting("counted").contains(Exchange.folderOf(module) + "\t" + execution);
+        return Exchange.isSet("agent") && !Exchange.lists("counted", module, execution);
     }
 
     /** Returns the {@code -javaagent} argument for a module's tests, and reports where their counts go. */

@@ -50,6 +50,11 @@ public final class Exchange {
         return setting(name).contains(folderOf(module).toString());
     }
 
+    /** Whether a setting lists a step of a module. */
+    public static boolean lists(String name, File module, String step) {
+        return setting(name).contains(folderOf(module) + "\t" + step);
+    }
+
     /** Whether a module passes a filter, which lets all through unless it is set. */
     public static boolean admits(String filter, File module) {
         return !isSet(filter) || lists(filter, module);
@@ -57,11 +62,16 @@ public final class Exchange {
 
     /** The other columns of a module's row in a setting. */
     public static Optional<String[]> row(String name, File module) {
+        return rows(name, module).stream().findFirst();
+    }
+
+    /** The other columns of each of a module's rows in a setting. */
+    public static List<String[]> rows(String name, File module) {
         String start = folderOf(module) + "\t";
         return setting(name).stream()
                 .filter(row -> row.startsWith(start))
                 .map(row -> row.substring(start.length()).split("\t", -1))
-                .findFirst();
+                .collect(Collectors.toList());
     }
 
     /** Whether a copy of the build would write outside its checkout if it wrote to this file. */

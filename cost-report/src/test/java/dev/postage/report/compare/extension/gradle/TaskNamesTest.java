@@ -3,8 +3,10 @@ package dev.postage.report.compare.extension.gradle;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,5 +44,13 @@ final class TaskNamesTest {
                         .sorted()
                         .collect(joining(" ")))
                 .isEqualTo(jobs);
+    }
+
+    @Test
+    void knowsTheTasksThatStartAndStopServers() {
+        assertThat(List.of("startDb", "composeUp", "appStart")).allMatch(TaskNames::startsServer);
+        assertThat(List.of("startScripts", "bootStartScripts", "dockerUpload")).noneMatch(TaskNames::startsServer);
+        assertThat(List.of("stopDb", "composeDown", "appStop")).allMatch(TaskNames::stopsServer);
+        assertThat(List.of("clean", "downloadData", "nodeDownload")).noneMatch(TaskNames::stopsServer);
     }
 }
