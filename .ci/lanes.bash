@@ -4,8 +4,8 @@
 # Lanes start in this order. Short ones come last, where they fill the gaps. NAME-sample runs a part of the lane NAME.
 standard_set=(verify compare-sample cost-report-sample manual-sample frameworks-sample gradle-plugin-sample maven-plugin-sample
   junit-sample agent-21 agent-17-sample cost-report-17-sample agent-sample upgrades-sample calibration main-job proof alone-sample)
-full_set=(verify agent compare cost-report services manual junit upgrades gradle-plugin maven-plugin cost-report-17-sample
-  frameworks-sample unit distribution agent-21 agent-17-sample cost-report-21 jdk-17 calibration main-job proof alone)
+full_set=(verify agent compare cost-report services manual junit upgrades gradle-plugin maven-plugin maven-4
+  cost-report-17-sample frameworks-sample unit distribution agent-21 agent-17-sample cost-report-21 jdk-17 calibration main-job proof alone)
 release_set=(arm examples frameworks frameworks-versions fixtures compare-versions agent-17 cost-report-17 wine jdk-27 release
   other-jdk main-job-17 main-job-27)
 
@@ -55,7 +55,7 @@ lane() {
       ;;
     cost-report) failsafe cost-report 25 ci "*IT,!*Upgrade*IT,!PeersIT,!Compare*IT,!${service_tests//,/,!}" ;;
     services) failsafe cost-report 25 ci "$service_tests" ;;
-    compare) failsafe cost-report 25 ci 'Compare*IT,!CompareOldestGradleIT,!CompareKotlinIT' ;;
+    compare) failsafe cost-report 25 ci 'Compare*IT,!CompareOldestGradleIT,!CompareKotlinIT,!CompareMaven4IT' ;;
     compare-versions) failsafe cost-report 25 ci CompareOldestGradleIT,CompareKotlinIT ;;
     compare-sample)
       sample cost-report CompareRulesIT CompareLambdasIT CompareGeneratedIT CompareCausesIT CompareAcceptedIT \
@@ -77,6 +77,11 @@ lane() {
     gradle-plugin-sample) sample gradle-plugin 'PostagePluginIT#checksScenariosAgainstTheirBaseline' ;;
     maven-plugin) require_tests maven -Pall-builds -pl maven-plugin invoker:run ;;
     maven-plugin-sample) require_tests maven -Pall-builds -pl maven-plugin invoker:run -Dinvoker.test=ci-suite ;;
+    maven-4)
+      failsafe cost-report 25 ci CompareMaven4IT
+      require_tests maven -Pall-builds -pl maven-plugin invoker:run -Dinvoker.test=ci-suite,ci-modules \
+        "-Dinvoker.mavenHome=$MAVEN4_HOME" -Dit.builds=it-maven-4
+      ;;
     frameworks) frameworks "$(framework_modules | grep -vE 'oldest|latest' | paste -sd ,)" -Dlibrary.versions=USUAL ;;
     frameworks-versions) frameworks "$(framework_modules | grep -E 'oldest|latest|messaging' | paste -sd ,)" -Dlibrary.versions=OLDEST,LATEST ;;
     frameworks-sample) frameworks servlet -Dit.test=SpringMvcIT -Dfailsafe.failIfNoSpecifiedTests=false ;;

@@ -19,6 +19,8 @@
     <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>
     <!-- the builds in src/it that mvn verify leaves to .ci/run -->
     <excluded.builds>ci-*/pom.xml</excluded.builds>
+    <!-- the folder in target in which they run; lanes that run at the same time each need their own -->
+    <it.builds>it</it.builds>
   </properties>
 
   <dependencies>
@@ -96,7 +98,8 @@
           <scope>test</scope>
           <settingsFile>src/it/settings.xml</settingsFile>
           <mergeUserSettings>true</mergeUserSettings>
-          <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
+          <cloneProjectsTo>${project.build.directory}/${it.builds}</cloneProjectsTo>
+          <reportsDirectory>${project.build.directory}/${it.builds}-reports</reportsDirectory>
           <pomExcludes>
             <pomExclude>${excluded.builds}</pomExclude>
           </pomExcludes>
