@@ -1,6 +1,5 @@
 package dev.postage.report.check;
 
-import dev.postage.report.verdict.overall.ExitPolicy;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.Recorded;
@@ -19,6 +18,7 @@ import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.Verdict;
 import dev.postage.report.verdict.Verdict.Obstacle;
+import dev.postage.report.verdict.overall.ExitPolicy;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -36,7 +36,12 @@ import java.util.Set;
  * @param noAdvice the lines and methods whose waste is left out
  */
 public record CheckWriter(
-        ResultWriter writer, Baselines baselines, Optional<String> baseline, boolean renews, boolean needsLimits, List<Glob> noAdvice) {
+        ResultWriter writer,
+        Baselines baselines,
+        Optional<String> baseline,
+        boolean renews,
+        boolean needsLimits,
+        List<Glob> noAdvice) {
 
     /**
      * Fails early, before anything is measured.
@@ -169,9 +174,15 @@ public record CheckWriter(
                     Obstacle.OtherUnit _,
                     Obstacle.OtherMessages _ -> false;
             // saving is how the user accepts further excluded classes, and renews a baseline
-            case Obstacle.LowerCoverage _, Obstacle.OutdatedBaseline _, Obstacle.OtherInput _, Obstacle.SkippedMethods _ -> false;
-            case Obstacle.OtherThreads _, Obstacle.LaterWork _, Obstacle.UnmeasuredMetric _, Obstacle.StoredState _, Obstacle.StaleClasses _ ->
-                true;
+            case Obstacle.LowerCoverage _,
+                    Obstacle.OutdatedBaseline _,
+                    Obstacle.OtherInput _,
+                    Obstacle.SkippedMethods _ -> false;
+            case Obstacle.OtherThreads _,
+                    Obstacle.LaterWork _,
+                    Obstacle.UnmeasuredMetric _,
+                    Obstacle.StoredState _,
+                    Obstacle.StaleClasses _ -> true;
         };
     }
 }

@@ -27,7 +27,6 @@ import dev.postage.report.measure.timing.SecondOpinion;
 import dev.postage.report.result.Result;
 import dev.postage.report.result.Timing;
 import dev.postage.report.verdict.Judge;
-import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.ScopedLimit;

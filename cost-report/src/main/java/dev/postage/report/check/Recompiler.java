@@ -1,23 +1,24 @@
 package dev.postage.report.check;
+
 import dev.postage.report.code.classes.ClassFile;
-import java.util.Map;
-import java.io.File;
-import java.util.TreeMap;
-import dev.postage.report.code.classpath.ClassFiles;
-import dev.postage.report.console.Session;
-import java.util.List;
-import java.util.HashMap;
-import java.nio.file.Path;
-import dev.postage.report.launch.LaunchException;
-import dev.postage.report.runs.MethodKey;
-import dev.postage.report.launch.process.ToolProcess;
-import dev.postage.report.launch.TempFolder;
-import java.util.ArrayList;
-import org.objectweb.asm.tree.MethodNode;
 import dev.postage.report.code.classes.CompiledClass;
+import dev.postage.report.code.classpath.ClassFiles;
 import dev.postage.report.code.classpath.ClassPath;
+import dev.postage.report.console.Session;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.TempFolder;
+import dev.postage.report.launch.process.ToolProcess;
+import dev.postage.report.runs.MethodKey;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Compiles sources into a temporary folder with the JDK that the program is measured on, to see whether they give the
@@ -61,15 +62,16 @@ record Recompiler(Session session, ClassPath classPath, ClassFiles measured) {
                 .flatMap(name -> measured.read(name).stream())
                 .map(ClassFile::parse)
                 .toList();
-        List<String> command = new ArrayList<>(List.of(
-                session.javaHome().resolve("bin").resolve("javac").toString(), "-d", output.toString()));
+        List<String> command = new ArrayList<>(
+                List.of(session.javaHome().resolve("bin").resolve("javac").toString(), "-d", output.toString()));
         command.addAll(List.of("-encoding", "UTF-8", "-proc:full", "-implicit:none", "-sourcepath", output.toString()));
         command.addAll(optionsOf(classes));
         sources.values().stream().distinct().forEach(file -> command.add(file.toString()));
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(output.toFile()).redirectErrorStream(true);
         // a long class path does not fit on a command line
-        List<String> locations = classPath.locations().stream().map(Path::toString).toList();
+        List<String> locations =
+                classPath.locations().stream().map(Path::toString).toList();
         builder.environment().put("CLASSPATH", String.join(File.pathSeparator, locations));
         try (ToolProcess javac = new ToolProcess(builder.start())) {
             javac.await();
@@ -90,7 +92,8 @@ record Recompiler(Session session, ClassPath classPath, ClassFiles measured) {
                 hasVariables |= method.localVariables != null && !method.localVariables.isEmpty();
             }
         }
-        return List.of("--release", Integer.toString(version - VERSION_OFFSET), hasVariables ? "-g" : "-g:lines,source");
+        return List.of(
+                "--release", Integer.toString(version - VERSION_OFFSET), hasVariables ? "-g" : "-g:lines,source");
     }
 
     /** The digest of each method, which leaves out line numbers; empty if the class is missing. */

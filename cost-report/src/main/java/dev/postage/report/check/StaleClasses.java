@@ -1,32 +1,29 @@
 package dev.postage.report.check;
 
-import dev.postage.report.verdict.Verdict;
-import java.util.HashSet;
-import dev.postage.report.verdict.ScenarioResult;
-import java.util.TreeMap;
 import dev.postage.report.code.classpath.ClassFiles;
-import dev.postage.report.verdict.Judged;
-import dev.postage.report.console.Session;
-import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.process.ToolProcess;
-import java.util.ArrayList;
-import dev.postage.report.verdict.Report;
-import java.io.IOException;
 import dev.postage.report.code.classpath.ClassPath;
 import dev.postage.report.code.classpath.SourceMatcher;
+import dev.postage.report.console.Session;
 import dev.postage.report.cost.Cost;
-import dev.postage.report.document.text.PlainText;
+import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.process.ToolProcess;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.ServiceRow;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
+import dev.postage.report.verdict.Verdict;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -105,7 +102,7 @@ final class StaleClasses {
                     .toList();
         }
 
-        /** For a source that javac alone cannot compile, as with Kotlin or Lombok: it may only have been checked out. */
+        /** A source that javac alone cannot compile, as with Kotlin or Lombok, may only have been checked out. */
         private boolean seemsOnlyTouched(String className, Path file) throws InterruptedException {
             return matcher.fitsLines(className, file) && isCommitted(file);
         }
@@ -114,7 +111,16 @@ final class StaleClasses {
     private static boolean isCommitted(Path file) throws InterruptedException {
         String name = file.getFileName().toString();
         ProcessBuilder status = new ProcessBuilder(
-                        "git", "-c", "core.fsmonitor=", "--no-optional-locks", "--literal-pathspecs", "status", "--porcelain", "--ignored", "--", name)
+                        "git",
+                        "-c",
+                        "core.fsmonitor=",
+                        "--no-optional-locks",
+                        "--literal-pathspecs",
+                        "status",
+                        "--porcelain",
+                        "--ignored",
+                        "--",
+                        name)
                 .directory(file.getParent().toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         try (ToolProcess git = new ToolProcess(status.start())) {

@@ -1,6 +1,5 @@
 package dev.postage.report.cli;
 
-import dev.postage.plugin.BuildServer;
 import dev.postage.report.cli.options.PositionalArguments;
 import dev.postage.report.cli.options.ProgramOptions;
 import dev.postage.report.compare.Shards;

@@ -1,6 +1,5 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.verdict.overall.ExitPolicy;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.cli.options.BaselineOptions;
 import dev.postage.report.cli.options.MetricIdConverter;
@@ -34,6 +33,7 @@ import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
+import dev.postage.report.verdict.overall.ExitPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

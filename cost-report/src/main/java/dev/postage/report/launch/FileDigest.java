@@ -1,15 +1,16 @@
 package dev.postage.report.launch;
-import java.util.List;
-import java.util.stream.Collectors;
+
+import dev.postage.report.files.Sha256;
+import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
-import java.util.HexFormat;
-import dev.postage.report.files.Sha256;
 import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Digests the content of input files, without the secrets in them, and whatever line endings and byte-order mark they

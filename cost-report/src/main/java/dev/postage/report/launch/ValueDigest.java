@@ -1,8 +1,9 @@
 package dev.postage.report.launch;
-import java.util.regex.Pattern;
+
 import dev.postage.report.files.Sha256;
 import dev.postage.report.runs.Redaction;
 import dev.postage.report.runs.Workload;
+import java.util.regex.Pattern;
 
 /**
  * Digests one argument, option or variable of a program. Digests are committed with a baseline, and would let anyone

@@ -1,23 +1,24 @@
 package dev.postage.report.launch;
-import dev.postage.report.runs.Redaction;
-import java.util.Map;
-import dev.postage.report.runs.Workload;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import java.nio.file.Files;
-import java.util.List;
+
 import dev.postage.report.code.classpath.JavaArguments;
-import java.util.HashMap;
-import java.nio.file.Path;
-import java.util.SortedMap;
-import java.util.regex.Pattern;
-import java.util.Comparator;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.time.Instant;
-import java.io.UncheckedIOException;
+import dev.postage.report.runs.Redaction;
+import dev.postage.report.runs.Workload;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Records the work that a scenario was given: its arguments, system properties and variables, and the content of the
@@ -110,7 +111,9 @@ public final class WorkloadReader {
         // also without one, so that a workload is never empty
         digests.put(Workload.STANDARD_INPUT, ValueDigest.SECRET);
         if (inputs.standardInput().isPresent()) {
-            add(Workload.STANDARD_INPUT, new NamedValue("", "", inputs.standardInput().get()));
+            add(
+                    Workload.STANDARD_INPUT,
+                    new NamedValue("", "", inputs.standardInput().get()));
         }
     }
 

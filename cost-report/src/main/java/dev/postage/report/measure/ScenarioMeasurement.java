@@ -1,8 +1,5 @@
 package dev.postage.report.measure;
 
-import java.time.Instant;
-import dev.postage.report.runs.Workload;
-import dev.postage.report.launch.WorkloadReader;
 import dev.postage.report.code.classpath.ClassFiles;
 import dev.postage.report.code.classpath.JdkClassDigest;
 import dev.postage.report.code.classpath.UncountedCalls;
@@ -17,6 +14,7 @@ import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.WorkloadReader;
 import dev.postage.report.measure.runner.RunObservations;
 import dev.postage.report.runs.FailureKind;
 import dev.postage.report.runs.Fingerprint;
@@ -25,12 +23,14 @@ import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunMetadata;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.Workload;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.ScenarioResult;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +81,9 @@ record ScenarioMeasurement(
             List<Run> made = new ArrayList<>();
             List<RunSet> measurements = execute(strategies.withoutRetries(), made);
             Optional<ScenarioResult> spinning = failureIfSpinning(measurements);
-            return spinning.isPresent() ? spinning : ifExact(strategies, withWorkload(withStoredState(measurements, made), start));
+            return spinning.isPresent()
+                    ? spinning
+                    : ifExact(strategies, withWorkload(withStoredState(measurements, made), start));
         } catch (LaunchException | RunException _) {
             return Optional.empty();
         }
@@ -136,7 +138,8 @@ record ScenarioMeasurement(
     /** @param start a time before the first run */
     private List<RunSet> withWorkload(List<RunSet> measurements, Instant start) throws LaunchException {
         ScenarioPlan plan = planned.plan();
-        Workload workload = new WorkloadReader(plan, measurements.getFirst().upper().n(), start)
+        Workload workload = new WorkloadReader(
+                        plan, measurements.getFirst().upper().n(), start)
                 .read(runs.runner().hasReachedOut(plan));
         return withMetadata(measurements, metadata -> metadata.observing(seen -> seen.withWorkload(workload)));
     }

@@ -1,8 +1,5 @@
 package dev.postage.report.measure;
 
-import dev.postage.report.launch.WorkloadReader;
-import dev.postage.report.runs.Workload;
-import java.time.Instant;
 import dev.postage.agent.counts.SnapshotRequest;
 import dev.postage.report.code.classpath.ClassFiles;
 import dev.postage.report.code.classpath.OutermostMethods;
@@ -12,6 +9,7 @@ import dev.postage.report.cost.Scenario;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Sizes;
+import dev.postage.report.launch.WorkloadReader;
 import dev.postage.report.measure.runner.ServiceRunner.Step;
 import dev.postage.report.runs.LoadRound;
 import dev.postage.report.runs.RowRules;
@@ -20,9 +18,11 @@ import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.runs.ServiceRuns;
 import dev.postage.report.runs.ServiceSnapshot;
 import dev.postage.report.runs.UncountedRuns;
+import dev.postage.report.runs.Workload;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.ScenarioResult;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,18 +1,18 @@
 package dev.postage.report.result;
 
-import java.util.Map;
-import dev.postage.report.runs.ServiceRow;
-import java.util.Optional;
-import java.util.LinkedHashMap;
 import dev.postage.report.result.Result.Entry;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.verdict.overall.ExitPolicy;
 import dev.postage.report.verdict.overall.Gaps;
 import dev.postage.report.verdict.overall.MissingTests;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 

@@ -1,11 +1,11 @@
 package dev.postage.report.result;
 
-import dev.postage.report.verdict.overall.ExitPolicy;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.Waiver;
+import dev.postage.report.verdict.overall.ExitPolicy;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -54,7 +54,8 @@ public record Observations(
     }
 
     public Observations withStoredMetric(String label) {
-        return new Observations(date, randomClasses, Optional.of(label), socketOptions, followedTasks, consumers, workload);
+        return new Observations(
+                date, randomClasses, Optional.of(label), socketOptions, followedTasks, consumers, workload);
     }
 
     Observations withSocketOptions(List<String> kinds) {

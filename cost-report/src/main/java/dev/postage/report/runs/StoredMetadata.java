@@ -99,7 +99,8 @@ public final class StoredMetadata {
         stored.putIf(!seen.socketOptions().isEmpty(), SOCKET_OPTIONS, String.join("; ", seen.socketOptions()));
         stored.putIf(seen.followedTasks(), FOLLOWED_TASKS, "true");
         seen.consumers().ifPresent(methods -> entries.put(CONSUMERS, String.join(" ", methods)));
-        stored.putIf(!seen.workload().digests().isEmpty(), WORKLOAD, seen.workload().text());
+        stored.putIf(
+                !seen.workload().digests().isEmpty(), WORKLOAD, seen.workload().text());
         Warnings warnings = metadata.warnings();
         stored.putIf(warnings.pendingTasks() > 0, PENDING_TASKS, Long.toString(warnings.pendingTasks()));
         warnings.libraries().ifPresent(sentences -> entries.put(LIBRARY_WARNINGS, sentences));

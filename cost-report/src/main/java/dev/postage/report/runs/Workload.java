@@ -1,12 +1,13 @@
 package dev.postage.report.runs;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.Collections;
 import java.util.TreeSet;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.ArrayList;
 
 /**
  * Digests of the work that a program was given, which show whether two measurements can be compared.

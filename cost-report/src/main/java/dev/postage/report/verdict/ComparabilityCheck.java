@@ -92,8 +92,11 @@ final class ComparabilityCheck {
         otherSizes(before, cost)
                 .filter(sizes -> !differences.contains(sizes))
                 .ifPresent(sizes -> obstacles.add(new Obstacle.OtherFingerprint(List.of(sizes))));
-        List<String> inputs = cost.runs().metadata().observations().workload().differencesFrom(
-                before.metadata().observations().workload());
+        List<String> inputs = cost.runs()
+                .metadata()
+                .observations()
+                .workload()
+                .differencesFrom(before.metadata().observations().workload());
         if (!inputs.isEmpty()) {
             obstacles.add(new Obstacle.OtherInput(inputs));
         }

@@ -1,6 +1,5 @@
 package dev.postage.report.verdict;
 
-import java.util.Map;
 import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.baseline.SuiteLimits;
@@ -11,6 +10,7 @@ import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.platform.PlatformEffect;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;

@@ -42,8 +42,13 @@ public record JudgedTest(
      * @param rule the name of the {@link Rule} that has decided about it; empty before that
      */
     public record Diagnosis(
-            boolean edited, Optional<EditedGrowth> editedGrowth, boolean mayHideGrowth, List<CodeChange> contributors, Optional<String> rule) {
-        private static final Diagnosis NONE = new Diagnosis(false, Optional.empty(), false, List.of(), Optional.empty());
+            boolean edited,
+            Optional<EditedGrowth> editedGrowth,
+            boolean mayHideGrowth,
+            List<CodeChange> contributors,
+            Optional<String> rule) {
+        private static final Diagnosis NONE =
+                new Diagnosis(false, Optional.empty(), false, List.of(), Optional.empty());
     }
 
     /** A test that is not known to have been edited. */
@@ -229,12 +234,14 @@ public record JudgedTest(
 
     /** The same test, marked as edited. */
     public JudgedTest asEdited() {
-        return with(new Diagnosis(true, editedGrowth(), diagnosis.mayHideGrowth(), diagnosis.contributors(), diagnosis.rule()));
+        return with(new Diagnosis(
+                true, editedGrowth(), diagnosis.mayHideGrowth(), diagnosis.contributors(), diagnosis.rule()));
     }
 
     /** The same test with this {@link Diagnosis#rule}. */
     public JudgedTest decidedBy(String name) {
-        return with(new Diagnosis(edited(), editedGrowth(), diagnosis.mayHideGrowth(), diagnosis.contributors(), Optional.of(name)));
+        return with(new Diagnosis(
+                edited(), editedGrowth(), diagnosis.mayHideGrowth(), diagnosis.contributors(), Optional.of(name)));
     }
 
     /** The same test with these contributors. */
@@ -244,7 +251,8 @@ public record JudgedTest(
 
     /** The same test with this {@link #editedGrowth}. */
     public JudgedTest with(EditedGrowth growth) {
-        return with(new Diagnosis(edited(), Optional.of(growth), diagnosis.mayHideGrowth(), diagnosis.contributors(), diagnosis.rule()));
+        return with(new Diagnosis(
+                edited(), Optional.of(growth), diagnosis.mayHideGrowth(), diagnosis.contributors(), diagnosis.rule()));
     }
 
     /** The same test, marked as one that {@link Diagnosis#mayHideGrowth}. */

@@ -1,10 +1,11 @@
 package dev.postage.report.verdict;
-import dev.postage.report.runs.MethodKey;
-import java.util.Set;
-import java.util.ArrayList;
-import dev.postage.report.cost.Cost;
+
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.runs.MethodKey;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Checks that the methods which {@code inside} names are still counted. */
 final class NamedMethods {

@@ -108,8 +108,19 @@ public sealed interface Verdict {
         /** Whether part of the cost can still be compared, so that a limit broken by that part counts as broken. */
         default boolean ofAPart() {
             return switch (this) {
-                case OtherThreads _, OutdatedBaseline _, LaterWork _, UnmeasuredMetric _, LowerCoverage _, SkippedMethods _ -> true;
-                case OtherFingerprint _, FailedClasses _, OtherUnit _, StoredState _, OtherMessages _, OtherInput _, StaleClasses _ -> false;
+                case OtherThreads _,
+                        OutdatedBaseline _,
+                        LaterWork _,
+                        UnmeasuredMetric _,
+                        LowerCoverage _,
+                        SkippedMethods _ -> true;
+                case OtherFingerprint _,
+                        FailedClasses _,
+                        OtherUnit _,
+                        StoredState _,
+                        OtherMessages _,
+                        OtherInput _,
+                        StaleClasses _ -> false;
             };
         }
 
@@ -136,7 +147,7 @@ public sealed interface Verdict {
         }
 
         /**
-         * Methods that the baseline counted inside no longer run, so their work may now be done where nothing counts it.
+         * Methods that the baseline counted inside did not run, so their work may be done where nothing counts it.
          *
          * @param methods as the user named them; at least one
          */

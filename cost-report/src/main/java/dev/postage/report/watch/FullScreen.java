@@ -1,6 +1,5 @@
 package dev.postage.report.watch;
 
-import dev.postage.plugin.BuildServer;
 import dev.postage.report.console.Console;
 import dev.postage.report.document.text.PlainText;
 import java.io.File;

@@ -1,9 +1,11 @@
 package dev.postage.report.cli;
-import java.util.Map;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
-import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 /** What {@code postage read}, and so the plugins, do with neither a baseline nor a limit. */
 final class BuildServerReadTest extends ReadCommandFixture {

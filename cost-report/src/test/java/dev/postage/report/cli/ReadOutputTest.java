@@ -104,8 +104,8 @@ final class ReadOutputTest extends ReadCommandFixture {
         assertThat(table)
                 .startsWith("Failed: CartTest.removes breaks a limit.\n\nBroken limits in tests")
                 .contains("CartTest.removes (21)")
-                .endsWith(
-                        "4 scenarios: 2 pass, 2 counted (no limits); 8 tests (18 runs) in 2 suites: 1 fail, 7 counted (no limits) (exit code 3)\n");
+                .endsWith("4 scenarios: 2 pass, 2 counted (no limits);"
+                        + " 8 tests (18 runs) in 2 suites: 1 fail, 7 counted (no limits) (exit code 3)\n");
         assertThat(TerminalReport.render(ReportDocument.read(text("all.json")).result(), false))
                 .isEqualTo(table);
         assertThat(text("all.xml")).contains("tests=\"6\" failures=\"1\" errors=\"0\"", "shop.CartTest.removes");

@@ -59,7 +59,9 @@ record CommandLineRun(int exitCode, String out, String err) {
 
     /** Removes the variables of the build server that runs the tests, so that commands behave the same everywhere. */
     static void leaveBuildServer(Map<String, String> environment) {
-        environment.keySet().removeIf(name -> BuildServer.variable(Map.of(name, "true")).isPresent());
+        environment
+                .keySet()
+                .removeIf(name -> BuildServer.variable(Map.of(name, "true")).isPresent());
     }
 
     /** Checks the exit code. */

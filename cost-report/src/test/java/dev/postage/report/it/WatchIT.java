@@ -96,9 +96,7 @@ final class WatchIT {
             awaitRounds(1);
             Path newer = Files.move(jar, jar.resolveSibling("codes-2.jar"));
             awaitRounds(2);
-            assertThat(watch.out())
-                    .containsPattern("Changed: .*codes-2.jar")
-                    .doesNotContain("Failed");
+            assertThat(watch.out()).containsPattern("Changed: .*codes-2.jar").doesNotContain("Failed");
 
             configure("lib/*", "objects<=");
             awaitRounds(3);

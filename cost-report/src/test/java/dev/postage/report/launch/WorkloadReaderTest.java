@@ -1,17 +1,19 @@
 package dev.postage.report.launch;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Map;
-import dev.postage.report.runs.Workload;
-import org.junit.jupiter.params.provider.ValueSource;
+
 import dev.postage.report.runs.ThreadFilter;
-import java.time.Instant;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.List;
+import dev.postage.report.runs.Workload;
 import java.nio.file.Files;
-import org.junit.jupiter.params.provider.CsvSource;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class WorkloadReaderTest {
     @TempDir
@@ -40,7 +42,9 @@ final class WorkloadReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Shop {n} tulip-garden%s", "Shop {n} --pin 471%s", "Shop {n} 48291%s", "-Ddb.password=abc%s Shop"})
+    @ValueSource(
+            strings = {"Shop {n} tulip-garden%s", "Shop {n} --pin 471%s", "Shop {n} 48291%s", "-Ddb.password=abc%s Shop"
+            })
     void aSecretLeavesNoTrace(String command) throws Exception {
         assertThat(read(command.formatted(7))).isEqualTo(read(command.formatted(8)));
     }
@@ -49,8 +53,10 @@ final class WorkloadReaderTest {
     void aNumberMayBeAPortIfTheProgramReachesOut() throws Exception {
         Workload before = reader("Shop {n} 8080", Instant.now()).read(/* mayUsePorts= */ true);
 
-        assertThat(reader("Shop {n} 9090", Instant.now()).read(true).differencesFrom(before)).isEmpty();
-        assertThat(reader("Shop {n} 80", Instant.now()).read(true).differencesFrom(before)).hasSize(1);
+        assertThat(reader("Shop {n} 9090", Instant.now()).read(true).differencesFrom(before))
+                .isEmpty();
+        assertThat(reader("Shop {n} 80", Instant.now()).read(true).differencesFrom(before))
+                .hasSize(1);
         assertThat(read("Shop {n} 8080").differencesFrom(before)).isEmpty();
     }
 

@@ -1,15 +1,15 @@
 package dev.postage.report.result;
 
-import dev.postage.report.verdict.overall.ExitPolicy;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.format.JUnitXml;
 import dev.postage.report.document.format.TerminalReport;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.postage.report.sample.SampleReports;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.overall.ExitPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,16 +1,18 @@
 package dev.postage.report.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.postage.report.runs.Fingerprint;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import dev.postage.report.sample.Samples;
-import java.util.Optional;
-import dev.postage.report.sample.SampleProgram;
-import org.junit.jupiter.params.provider.CsvSource;
+
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.sample.SampleProgram;
+import dev.postage.report.sample.Samples;
 import dev.postage.report.verdict.Verdict.Obstacle;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 final class NamedMethodsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -28,7 +30,8 @@ final class NamedMethodsTest {
 
         assertThat(judge.judge(cost(inside, methodsNow), List.of()).verdict().obstacles())
                 .as(story)
-                .isEqualTo(lost == null ? List.of() : List.of(new Obstacle.SkippedMethods(List.of(lost.split(" ", -1)))));
+                .isEqualTo(
+                        lost == null ? List.of() : List.of(new Obstacle.SkippedMethods(List.of(lost.split(" ", -1)))));
     }
 
     private static Cost cost(String inside, String methods) throws Exception {

@@ -10,7 +10,7 @@ public final class ExitCodeHelp {
             "1:a program, a broker or the agent failed, or a file could not be read or written";
     private static final String WRONG = "2:invalid usage";
     private static final String UNCLEAR =
-            "4:no verdict: the counts vary too much or cannot be compared with the baseline";
+            "4:no verdict: something could not be checked, and the report says what to do";
 
     private ExitCodeHelp() {}
 

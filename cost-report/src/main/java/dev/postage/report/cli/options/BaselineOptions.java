@@ -1,6 +1,5 @@
 package dev.postage.report.cli.options;
 
-import dev.postage.plugin.BuildServer;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.config.selection.Requests;
 import dev.postage.report.config.selection.UsageException;

@@ -80,7 +80,7 @@ public final class SourceMatcher {
         }
     }
 
-    /** Whether each call of a class is on a line of this file that could make it. Most edits that move a line fail that. */
+    /** Whether each call of a class is on a line of this file that could make it. */
     public boolean fitsLines(String className, Path file) {
         Optional<ClassFile> compiled = classes.read(className);
         Optional<SourceText> text = sources.read(file);

@@ -9,9 +9,9 @@ import org.apache.maven.plugin.MojoExecution;
  */
 final class Phases {
 
-    private static final Pattern BEFORE_TESTS = Pattern.compile(
-            "before:(all|each|build|test)|process-(test-)?classes"
-                    + "|(before:|after:)?(validate|initialize|ready|(test-)?compile|(generate-|process-)?(test-)?(re)?sources)");
+    private static final Pattern BEFORE_TESTS = Pattern.compile("before:(all|each|build|test)|process-(test-)?classes"
+            + "|(before:|after:)?(validate|initialize|ready|(test-)?compile"
+            + "|(generate-|process-)?(test-)?(re)?sources)");
 
     private Phases() {}
 

@@ -1,14 +1,14 @@
 package dev.postage.report.document.format;
 
-import dev.postage.report.result.Judgement;
-import dev.postage.report.result.RowResult;
 import dev.postage.report.document.section.comparison.FindingView;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.VerdictFormatter;
+import dev.postage.report.result.Judgement;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.Result;
 import dev.postage.report.result.Result.Entry;
 import dev.postage.report.result.Result.Failure;
+import dev.postage.report.result.RowResult;
 import dev.postage.report.result.TestSuite;
 import dev.postage.report.verdict.ExitCode;
 import java.io.StringWriter;
@@ -88,11 +88,7 @@ public final class JUnitXml {
         String output = TestOutput.render(report.only(entry), true);
         return switch (entry) {
             case Measured measured ->
-                new TestCase(
-                        entry.name(),
-                        outcome(measured, report),
-                        VerdictFormatter.withMovement(measured),
-                        output);
+                new TestCase(entry.name(), outcome(measured, report), VerdictFormatter.withMovement(measured), output);
             case Failure failed -> new TestCase(entry.name(), Outcome.ERROR, failed.failure(), output);
         };
     }

@@ -126,7 +126,9 @@ public final class TestOutput {
                     Obstacle.OtherUnit _,
                     Obstacle.OtherThreads _,
                     Obstacle.StoredState _,
-                    Obstacle.OtherMessages _, Obstacle.OtherInput _, Obstacle.SkippedMethods _,
+                    Obstacle.OtherMessages _,
+                    Obstacle.OtherInput _,
+                    Obstacle.SkippedMethods _,
                     Obstacle.UnmeasuredMetric _ ->
                 Stream.of("If this change is intended, update the baseline with -Dpostage.cost=save-baseline.");
         };

@@ -1,8 +1,5 @@
 package dev.postage.report.document.section;
 
-import dev.postage.report.verdict.Rule;
-import dev.postage.report.verdict.SuiteGapRules;
-import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Prominence;
@@ -21,7 +18,10 @@ import dev.postage.report.result.Result;
 import dev.postage.report.result.TestSuite;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.UncountedRuns;
+import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.Severity;
+import dev.postage.report.verdict.SuiteGapRules;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.overall.ExitPolicy;
 import dev.postage.report.verdict.overall.MissingTests;

@@ -5,7 +5,6 @@ import dev.postage.report.result.Judgement.Earlier;
 import dev.postage.report.result.Judgement.Word;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.Result;
-import dev.postage.report.result.RowResult;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.List;
@@ -39,8 +38,7 @@ public final class UncheckedLimits {
         }
         // for another platform or another date, PlatformNotes or ClockNotes gives the reason
         Earlier baseline = measured.judgement().baseline().get();
-        boolean lacksSpread =
-                (baseline.otherBuild().isEmpty() && !baseline.dateCorrected()) || nothingChecked;
+        boolean lacksSpread = (baseline.otherBuild().isEmpty() && !baseline.dateCorrected()) || nothingChecked;
         return measured.before()
                 .filter(_ -> lacksSpread)
                 .map(before -> limits + ": it is declared to vary, and its spread in "

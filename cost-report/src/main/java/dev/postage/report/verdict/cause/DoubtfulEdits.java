@@ -1,15 +1,16 @@
 package dev.postage.report.verdict.cause;
-import dev.postage.report.verdict.EditedGrowth;
+
 import dev.postage.report.code.changes.CodeChange;
-import dev.postage.report.cost.methods.MethodCost;
-import dev.postage.report.verdict.change.OwnGrowth;
 import dev.postage.report.cost.Metric;
-import dev.postage.report.cost.methods.MetricDiff;
-import java.util.List;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.verdict.JudgedTest;
-import dev.postage.report.runs.Counts;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodDiff;
+import dev.postage.report.cost.methods.MetricDiff;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.verdict.EditedGrowth;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.change.OwnGrowth;
+import java.util.List;
 
 /**
  * Decides whether the edit of a test may hide a regression. A saved baseline cannot run the test's old version, but it
@@ -39,7 +40,8 @@ record DoubtfulEdits(SuiteFacts facts) {
         EditedGrowth growth = test.editedGrowth().get();
         boolean causeMeasured = costs.stream().anyMatch(cost -> cost.change().equals(growth.change()));
         return !causeMeasured
-                || costs.stream().anyMatch(cost -> mayHaveGrown(cost, growth.check().metric()));
+                || costs.stream()
+                        .anyMatch(cost -> mayHaveGrown(cost, growth.check().metric()));
     }
 
     private boolean hasFewerButCostlierCalls(ChangeCost cost) {
@@ -69,7 +71,8 @@ record DoubtfulEdits(SuiteFacts facts) {
     /** Whether tests that were not edited still do most of the work that it did in the baseline. */
     private static boolean isCheckedElsewhere(ChangeCost cost) {
         MetricDiff unedited = cost.measured().in(Counts::instructions);
-        return cost.measured().ranOnBothSides() && Shares.accountsFor((double) unedited.after(), (double) unedited.before());
+        return cost.measured().ranOnBothSides()
+                && Shares.accountsFor((double) unedited.after(), (double) unedited.before());
     }
 
     private static boolean runsLonger(MethodDiff calls) {

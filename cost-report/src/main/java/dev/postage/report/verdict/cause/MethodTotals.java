@@ -1,10 +1,10 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.cost.Phase;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.code.changes.CodeChange;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodDiff;
 import dev.postage.report.cost.suite.SuiteCost;

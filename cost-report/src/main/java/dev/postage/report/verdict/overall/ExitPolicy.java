@@ -16,7 +16,7 @@ public record ExitPolicy(Demands demands, Gaps gaps, Set<String> changedLibrarie
      * What a check has to cover besides the limits that it was given.
      *
      * @param allChanges whether the user requires every changed method to be checked
-     * @param limits whether each scenario and suite needs a limit or a baseline, because nobody reads a job that is green
+     * @param limits whether each scenario and suite needs a limit or a baseline, as on a build server
      */
     public record Demands(boolean allChanges, boolean limits) {}
 

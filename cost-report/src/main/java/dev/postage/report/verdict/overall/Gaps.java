@@ -11,7 +11,12 @@ import java.util.List;
  * @param unlimited the scenarios, services and suites that were only counted, for lack of a limit or a baseline
  * @param everything whether a check was asked for, and no row has a result
  */
-public record Gaps(List<String> modules, List<MissingTests> tests, List<String> benchmarks, List<String> unlimited, boolean everything) {
+public record Gaps(
+        List<String> modules,
+        List<MissingTests> tests,
+        List<String> benchmarks,
+        List<String> unlimited,
+        boolean everything) {
     /** The names of the missing tests, each once. */
     public List<String> testNames() {
         return tests.stream().flatMap(each -> each.names().stream()).distinct().toList();

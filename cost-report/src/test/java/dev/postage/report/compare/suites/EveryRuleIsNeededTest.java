@@ -40,7 +40,8 @@ final class EveryRuleIsNeededTest {
                                 ShardPolicy.RULE,
                                 QueryRules.READ_FOR_EACH_ITEM,
                                 QueryRules.LOST_CONDITION,
-                                ExitPolicy.SKIPPED_BENCHMARKS, ExitPolicy.NO_LIMIT)
+                                ExitPolicy.SKIPPED_BENCHMARKS,
+                                ExitPolicy.NO_LIMIT)
                         .contains(rule))
                 .map(rule -> Named.of(rule.name(), rule));
     }

@@ -103,7 +103,8 @@ final class MarkdownReportTest {
         assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(MarkdownReport.MOST_BYTES);
         assertThat(text)
                 .startsWith("### \u274c Error in `failed-0`: &#60;")
-                .contains(" (and 399 more errors)\n", "Postage, 800 scenarios: 400 fail (error), 400 counted (no limits)")
+                .contains(
+                        " (and 399 more errors)\n", "Postage, 800 scenarios: 400 fail (error), 400 counted (no limits)")
                 .contains("- `failed-0`: ", "\nand 399 more scenarios\n", "Left out for brevity: ");
     }
 }

@@ -55,7 +55,11 @@ final class ExitPolicyTest {
             """)
     void everyChangeMustBeCheckedIf(String story, boolean asked, boolean grown, boolean hot) {
         Gaps none = new Gaps(List.of(), List.of(), List.of(), List.of(), /* everything= */ false);
-        ExitPolicy policy = new ExitPolicy(new ExitPolicy.Demands(asked, /* limits= */ false), none, Set.of(), new ExitPolicy.UncheckedCode(Set.of(), grown, hot));
+        ExitPolicy policy = new ExitPolicy(
+                new ExitPolicy.Demands(asked, /* limits= */ false),
+                none,
+                Set.of(),
+                new ExitPolicy.UncheckedCode(Set.of(), grown, hot));
 
         assertThat(policy.requiresAllChanges()).as(story).isTrue();
     }
@@ -70,6 +74,7 @@ final class ExitPolicyTest {
     private static ExitPolicy policy(Gaps gaps, Set<String> changedLibraries) {
         ExitPolicy.UncheckedCode none =
                 new ExitPolicy.UncheckedCode(Set.of(), /* unexplainedGrowth= */ false, /* hotMethod= */ false);
-        return new ExitPolicy(new ExitPolicy.Demands(/* allChanges= */ false, /* limits= */ false), gaps, changedLibraries, none);
+        return new ExitPolicy(
+                new ExitPolicy.Demands(/* allChanges= */ false, /* limits= */ false), gaps, changedLibraries, none);
     }
 }

@@ -30,7 +30,7 @@ final class SuiteRulesPageTest {
             other data: A test whose data has changed is not checked.
             random data: A test whose data varies fails only if it costs 100 times as much.
             clean-up: A set-up method may grow because other tests are new or edited.
-            edited test: An edited test fails only if it costs 100 times as much.
+            edited test: An edited test fails only if it costs 100 times as much, but may leave no verdict.
             more queries: More queries in changed code count, even if the requests differ.
             other requests: An endpoint that got different requests is not checked.
             polling thread: A thread that polls may run its loop more often.

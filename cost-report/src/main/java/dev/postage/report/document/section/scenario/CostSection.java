@@ -17,7 +17,6 @@ import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.TimeNotes;
-import dev.postage.report.document.text.UncheckedLimits;
 import dev.postage.report.document.text.UnitNotes;
 import dev.postage.report.document.text.VerdictFormatter;
 import dev.postage.report.result.Measured;
