@@ -54,7 +54,7 @@ record Recompiler(Session session, ClassPath classPath, ClassFiles measured) {
                 same.replace(CompiledClass.topLevel(name), false);
             }
         }
-        return same;
+        return Map.copyOf(same);
     }
 
     private boolean compile(Map<String, Path> sources, Path output) throws InterruptedException {

@@ -66,7 +66,7 @@ public record Workload(SortedMap<String, String> digests, Map<String, String> fi
                 differing.add(describe(input));
             }
         }
-        return differing;
+        return List.copyOf(differing);
     }
 
     private static boolean match(String before, String now) {

@@ -90,8 +90,8 @@ final class ResultTest {
             delimiter = ';',
             quoteCharacter = '~',
             value = {
-                "'verdict' : 'breach'; 'verdict' : 'fine'; /scenarios/0/verdict: must be one of pass, improved, not-checked,"
-                        + " breach,"
+                "'verdict' : 'breach'; 'verdict' : 'fine'; /scenarios/0/verdict: must be one of pass, improved,"
+                        + " not-checked, breach,"
                         + " no-baseline, not-comparable, not-exact, but is 'fine': write the file again with --json",
                 "'kind' : 'configuration'; 'kind' : 'rumour'; /scenarios/0/limits/0/origin/kind: must be one of"
                         + " command-line, configuration, built-in, but is 'rumour': write the file again with --json",

@@ -24,7 +24,7 @@ final class ModuleProgress {
     private final MavenProject module;
 
     /** The names of the planned steps, which are the same in each run. The steps of a forked lifecycle have none. */
-    private final Map<MojoExecution, String> names = new IdentityHashMap<>();
+    private final IdentityHashMap<MojoExecution, String> names = new IdentityHashMap<>();
 
     /** The steps that leave their work to the last module, which finds it in memory. */
     private final Set<MojoExecution> deferring = new HashSet<>();
