@@ -80,10 +80,7 @@ public final class Checkout implements Builds {
         return agent -> {
             Optional<InPlaceBuild.Attempt> attempt =
                     build.runInPlace(new WorkingTree(repository.root(), root, own), agent, ++runs);
-            attempt.ifPresent(run -> {
-                inPlace.put(commit, run.result());
-                quotes.show(commit.name(), run.result(), /* withTests= */ true);
-            });
+            attempt.ifPresent(run -> inPlace.put(commit, run.result()));
             steps.step("reading the counts of " + commit.name());
             return attempt;
         };
