@@ -5,10 +5,12 @@ import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.RunMetadata;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -21,7 +23,8 @@ final class EntryFactory {
                 && cost.stability().repeats().size() > 1;
         RunMetadata metadata =
                 cost.runs().metadata().with(new RunMetadata.Markers(/* converted= */ false, varies, Optional.empty()));
-        RecordedScope scope = new RecordedScope(metadata, Recorded.CoverageSize.of(cost.runs()), Set.of());
+        RecordedScope scope =
+                new RecordedScope(withNamedMethods(metadata, cost), Recorded.CoverageSize.of(cost.runs()), Set.of());
         RecordedBreakdown breakdown = new RecordedBreakdown(
                 cost.methods(),
                 cost.breakdown().types(),
@@ -30,6 +33,16 @@ final class EntryFactory {
         Spread spread = varies ? spreadOfRepeats(cost) : spreadOfJvms(cost);
         List<DefaultLimit> limits = DefaultProfiles.limits(metadata, cost.metrics(), cost.spread());
         return new Recorded(cost.figures(), spread, cost.scaling(), breakdown, scope, limits);
+    }
+
+    /** A file lists the methods of libraries only by package, so it could not show which of them ran. */
+    private static RunMetadata withNamedMethods(RunMetadata metadata, Cost cost) {
+        Fingerprint conditions = metadata.fingerprint();
+        if (!conditions.inside().orElse("").contains(" ")) {
+            return metadata;
+        }
+        String ran = String.join(" ", conditions.insideAmong(cost.methods().keySet()));
+        return ran.isEmpty() ? metadata : metadata.with(conditions.with(Map.of(Fingerprint.INSIDE_RAN, ran)));
     }
 
     private static Spread spreadOfRepeats(Cost cost) {

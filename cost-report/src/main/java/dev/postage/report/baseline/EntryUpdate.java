@@ -41,6 +41,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
             StoredMetadata.DATE,
             StoredMetadata.WORKLOAD,
             Fingerprint.JDK_CLASSES,
+            Fingerprint.INSIDE_RAN,
             StoredMetadata.SOCKET_OPTIONS,
             Fingerprint.TEST_INPUTS,
             StoredMetadata.TEST_SHARED);

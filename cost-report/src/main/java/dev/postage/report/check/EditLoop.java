@@ -19,7 +19,6 @@ import dev.postage.report.document.text.PlainText;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.launch.Secrets;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.LineRun;
 import dev.postage.report.measure.Request;
@@ -31,7 +30,6 @@ import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /**
  * {@code --watch}: measures again after each compilation. One JVM gives a quick answer, by line, for each scenario that
@@ -49,18 +46,11 @@ import java.util.stream.Stream;
 public final class EditLoop {
     private static final int MAX_NAMED = 4;
 
-    private final JobSource source;
-    private final Optional<Path> configuration;
+    private final WatchedJob watched;
     private final Console console;
 
     /** By the name of a result. */
     private final Map<String, Shown> shown = new HashMap<>();
-
-    /** The latest job that could be read. The watcher's thread looks at its class path. */
-    private volatile Job job;
-
-    /** Whether the configuration has changed since {@link #job} was read. */
-    private boolean reconfigured;
 
     private Previews previews;
 
@@ -79,23 +69,10 @@ public final class EditLoop {
      */
     private record Shown(Cost cost, Counts total, LineCosts lines, boolean outdated) {}
 
-    /** Reads what is to be measured, as the command does without {@code --watch}. */
-    @FunctionalInterface
-    public interface JobSource {
-        Job read() throws ConfigurationException, LaunchException, IOException;
-    }
-
-    /**
-     * @param first the job of the first round
-     * @param source gives the job of each later round
-     * @param configuration the file that the source reads, if any
-     */
-    public EditLoop(Job first, JobSource source, Optional<Path> configuration) {
-        this.job = first;
-        this.source = source;
-        this.configuration = configuration;
-        this.console = first.gate().session().console();
-        this.previews = new Previews(first.request().owners());
+    public EditLoop(WatchedJob watched) {
+        this.watched = watched;
+        this.console = job().gate().session().console();
+        this.previews = new Previews(job().request().owners());
     }
 
     /**
@@ -105,28 +82,19 @@ public final class EditLoop {
      * @throws IOException if the class path cannot be read
      */
     public int run() throws LaunchException, IOException, InterruptedException {
-        if (classPath().isEmpty()) {
+        if (watched.classPath().isEmpty()) {
             throw new UsageException(
                     "--watch needs class folders or jars to watch. Start the program with -cp or -jar");
         }
         // settings that can never work end the command, as they would without --watch
-        job.engine(job.gate().session()).close();
-        new EditWatcher(this::watched, this::round, job.gate().session().cleanup())
+        job().engine(job().gate().session()).close();
+        new EditWatcher(watched::files, this::round, job().gate().session().cleanup())
                 .run(() -> !console.out().checkError());
         return ExitCode.WITHIN_LIMITS.code();
     }
 
-    /** Listed at each look, because a build may replace a jar with another version. */
-    private List<Path> classPath() {
-        return job.plans().stream()
-                .map(plan -> plan.program().classPath())
-                .flatMap(path -> path.locations().stream())
-                .distinct()
-                .toList();
-    }
-
-    private List<Path> watched() {
-        return Stream.concat(configuration.stream(), classPath().stream()).toList();
+    private Job job() {
+        return watched.current();
     }
 
     private void round(Set<String> changed, Cleanup own, BooleanSupplier isCurrent) throws InterruptedException {
@@ -139,12 +107,13 @@ public final class EditLoop {
         previewed.clear();
         console.progress().runs().restart();
         try {
-            if (started) {
-                readAgain(changed);
+            if (started && watched.readAgain(changed, console)) {
+                shown.clear();
+                previews = new Previews(job().request().owners());
             }
             started = true;
-            Session session = new Session(job.gate().session().settings(), console, own);
-            Engine engine = job.engine(session);
+            Session session = new Session(job().gate().session().settings(), console, own);
+            Engine engine = job().engine(session);
             answerQuickly(engine, isCurrent);
             check(session, engine, isCurrent);
             preparePreviews(engine, isCurrent);
@@ -155,39 +124,12 @@ public final class EditLoop {
             }
         } catch (ConfigurationException | UsageException | IOException e) {
             if (isCurrent.getAsBoolean()) {
-                console.note(withoutSecrets(e.getMessage()));
+                console.note(watched.withoutSecrets(e.getMessage(), console.directory()));
             }
         }
         if (isCurrent.getAsBoolean()) {
             console.say("Waiting for new class files. Press Ctrl-C to stop.");
         }
-    }
-
-    private void readAgain(Set<String> changed) throws ConfigurationException, LaunchException, IOException {
-        reconfigured |= configuration.isPresent() && changed.contains(ClassSnapshot.nameOf(configuration.get()));
-        Job read = source.read();
-        // rounds can only be compared if they have the same settings and the same number of messages
-        if (reconfigured) {
-            shown.clear();
-            previews = new Previews(read.request().owners());
-            job = read;
-        } else {
-            job = new Job(read.gate(), read.request(), job.messages(), read.timeLimit(), read.broker());
-        }
-        reconfigured = false;
-        job.plans().stream()
-                .flatMap(plan -> plan.program().classPath().firstMissing().stream())
-                .distinct()
-                .forEach(entry -> console.note(
-                        entry + " is on the class path, but does not exist. Build it, or correct the class path"));
-    }
-
-    /** A usage error may quote the program's arguments. */
-    private String withoutSecrets(String message) {
-        List<String> words = job.plans().stream()
-                .flatMap(plan -> plan.program().words().stream())
-                .toList();
-        return Secrets.inCommandLine(words, console.directory()).hideIn(message);
     }
 
     private static boolean hasRun(Cost cost, Set<String> changed) {
@@ -225,7 +167,7 @@ public final class EditLoop {
                 continue;
             }
             LineCosts lines = engine.linesAfterEdit(
-                    plan.atLargestSize(), last.cost, 1, job.request().owners());
+                    plan.atLargestSize(), last.cost, 1, job().request().owners());
             if (lines.problem().isEmpty() && isCurrent.getAsBoolean()) {
                 show(new Shown(last.cost, standard(lines.steady().total()), lines, false));
             }
@@ -247,7 +189,7 @@ public final class EditLoop {
 
     /** The scenarios for which one JVM can be trusted. */
     private List<ScenarioPlan> quickPlans() {
-        return job.plans().stream()
+        return job().plans().stream()
                 .filter(plan -> !plan.isService() && shown.containsKey(plan.name()))
                 .filter(plan -> shown.get(plan.name()).cost.repeatable())
                 .toList();
@@ -255,23 +197,26 @@ public final class EditLoop {
 
     private void check(Session session, Engine engine, BooleanSupplier isCurrent)
             throws LaunchException, InterruptedException {
-        Report counted = job.gate().withUnmatchedLimits(session.report(engine, request(), job.messages(), () -> {}));
+        Report counted =
+                job().gate().withUnmatchedLimits(session.report(engine, request(), job().messages(), () -> {}));
         List<ScenarioResult> results = new ArrayList<>();
         for (ScenarioResult result : counted.results()) {
             results.add(result instanceof Judged judged ? withLines(judged, session, engine, isCurrent) : result);
         }
         if (!counted.judged().isEmpty()) {
-            job.messages().fix();
+            job().messages().fix();
         }
+        Report report = new StaleClasses(session).marked(new Report(results, false), job().plans());
         if (isCurrent.getAsBoolean()) {
-            print(job.gate().writer().checked(new Report(results, false)));
+            print(job().gate().writer().checked(report));
         }
     }
 
     /** The lines of a service come only with its measurement. Those of a program may be known already. */
     private Request request() {
-        Request usual = job.request();
-        LineRun lines = job.plans().stream().anyMatch(ScenarioPlan::isService) ? LineRun.ALWAYS : LineRun.AFTER_FAILURE;
+        Request usual = job().request();
+        LineRun lines =
+                job().plans().stream().anyMatch(ScenarioPlan::isService) ? LineRun.ALWAYS : LineRun.AFTER_FAILURE;
         return new Request(
                 usual.scenarios(),
                 usual.series().withLines(lines),
@@ -310,12 +255,12 @@ public final class EditLoop {
     }
 
     private LineCosts measureLines(Cost cost, Session session, Engine engine) throws InterruptedException {
-        ScenarioPlan plan = job.plans().stream()
+        ScenarioPlan plan = job().plans().stream()
                 .filter(each -> each.name().equals(cost.scenario().name()))
                 .findFirst()
                 .orElseThrow();
         try (ConsoleProgress progress = session.progress()) {
-            return engine.ownLines(plan.atLargestSize(), cost, job.request().owners(), progress);
+            return engine.ownLines(plan.atLargestSize(), cost, job().request().owners(), progress);
         }
     }
 
@@ -343,7 +288,7 @@ public final class EditLoop {
 
     /** The first report and every failure are whole. Any other leaves the change on the screen. */
     private void print(Result result) {
-        ResultWriter writer = job.gate().writer().writer();
+        ResultWriter writer = job().gate().writer().writer();
         if (reported) {
             console.out().println();
         }

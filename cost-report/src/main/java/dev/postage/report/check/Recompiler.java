@@ -8,14 +8,17 @@ import dev.postage.report.console.Session;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.TempFolder;
 import dev.postage.report.launch.process.ToolProcess;
-import dev.postage.report.runs.MethodKey;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -64,7 +67,8 @@ record Recompiler(Session session, ClassPath classPath, ClassFiles measured) {
                 .toList();
         List<String> command = new ArrayList<>(
                 List.of(session.javaHome().resolve("bin").resolve("javac").toString(), "-d", output.toString()));
-        command.addAll(List.of("-encoding", "UTF-8", "-proc:full", "-implicit:none", "-sourcepath", output.toString()));
+        command.addAll(List.of(
+                "-encoding", "UTF-8", "-proc:full", "-implicit:none", "-sourcepath", sourcePath(sources, output)));
         command.addAll(optionsOf(classes));
         sources.values().stream().distinct().forEach(file -> command.add(file.toString()));
         ProcessBuilder builder =
@@ -82,6 +86,26 @@ record Recompiler(Session session, ClassPath classPath, ClassFiles measured) {
         }
     }
 
+    /**
+     * The root folders of the sources, where javac finds those that were never compiled. A module's root is left out,
+     * because javac would then ignore the class path.
+     *
+     * @param empty a folder without sources, since an empty path would mean the class path
+     */
+    private static String sourcePath(Map<String, Path> sources, Path empty) {
+        Set<String> roots = new LinkedHashSet<>(List.of(empty.toString()));
+        sources.forEach((className, file) -> {
+            Path root = file;
+            for (int depth = className.split("\\.", -1).length; depth > 0 && root.getParent() != null; depth--) {
+                root = root.getParent();
+            }
+            if (!Files.exists(root.resolve("module-info.java"))) {
+                roots.add(root.toString());
+            }
+        });
+        return String.join(File.pathSeparator, roots);
+    }
+
     /** The options that affect the bytecode. With local variables, javac keeps the constant ones too. */
     private static List<String> optionsOf(List<ClassNode> classes) {
         int version = 0;
@@ -96,12 +120,15 @@ record Recompiler(Session session, ClassPath classPath, ClassFiles measured) {
                 "--release", Integer.toString(version - VERSION_OFFSET), hasVariables ? "-g" : "-g:lines,source");
     }
 
-    /** The digest of each method, which leaves out line numbers; empty if the class is missing. */
-    private static Map<MethodKey, String> codeOf(ClassFiles classes, String name) {
-        Map<MethodKey, String> digests = new HashMap<>();
-        classes.find(name)
-                .flatMap(bytes -> CompiledClass.of(bytes, /* ofTests= */ false))
-                .ifPresent(type -> type.methods().forEach(method -> digests.put(method.key(), method.digest())));
+    /** The digest of each method, without line numbers, and the value of each constant; empty if there is no class. */
+    private static Map<String, Object> codeOf(ClassFiles classes, String name) {
+        Map<String, Object> digests = new HashMap<>();
+        Optional<CompiledClass> type =
+                classes.find(name).flatMap(bytes -> CompiledClass.of(bytes, /* ofTests= */ false));
+        if (type.isPresent()) {
+            type.get().methods().forEach(method -> digests.put(method.key().toString(), method.digest()));
+            type.get().parse().fields.forEach(field -> digests.put(field.name, field.value));
+        }
         return digests;
     }
 }

@@ -1,5 +1,6 @@
 package dev.postage.report.check;
 
+import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.code.classpath.ClassFiles;
 import dev.postage.report.code.classpath.ClassPath;
 import dev.postage.report.code.classpath.SourceMatcher;
@@ -8,7 +9,6 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.process.ToolProcess;
-import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.verdict.Judged;
@@ -60,7 +60,7 @@ final class StaleClasses {
                 int javaRelease = cost.runs().fingerprint().javaRelease();
                 List<String> stale = byClassPath
                         .computeIfAbsent(classPath.locations(), _ -> new Sources(classPath, javaRelease))
-                        .staleAmong(ownClasses(cost));
+                        .staleIn(cost);
                 return stale.isEmpty() ? judged : judged.blockedBy(new Verdict.Obstacle.StaleClasses(stale));
             }
         }
@@ -70,17 +70,20 @@ final class StaleClasses {
     /** The sources of one class path. */
     private final class Sources {
         private final SourceMatcher matcher;
+        private final ClassFiles measured;
         private final Recompiler compiler;
         private final Set<String> examined = new HashSet<>();
         private final Map<String, Path> stale = new TreeMap<>();
 
         Sources(ClassPath classPath, int javaRelease) {
             matcher = new SourceMatcher(classPath, javaRelease);
-            compiler = new Recompiler(session, classPath, new ClassFiles(classPath, javaRelease));
+            measured = new ClassFiles(classPath, javaRelease);
+            compiler = new Recompiler(session, classPath, measured);
         }
 
-        /** The names of the changed source files of these top-level classes. */
-        List<String> staleAmong(Set<String> classes) throws LaunchException, InterruptedException {
+        /** The names of the changed source files that a cost depends on. */
+        List<String> staleIn(Cost cost) throws LaunchException, InterruptedException {
+            Set<String> classes = usedClasses(cost);
             Map<String, Path> suspects = new TreeMap<>();
             for (String name : classes) {
                 if (examined.add(name)) {
@@ -100,6 +103,24 @@ final class StaleClasses {
                     .map(name -> stale.get(name).getFileName().toString())
                     .distinct()
                     .toList();
+        }
+
+        /**
+         * The top-level classes of the program's own code that messages have run, and those that these name. A constant
+         * is copied to where it is used, so its class need not run.
+         */
+        private Set<String> usedClasses(Cost cost) {
+            OwnCode own = OwnCode.of(cost.runs().fingerprint());
+            Set<String> run = new HashSet<>();
+            cost.methods().keySet().stream().filter(own::declares).forEach(method -> run.add(method.className()));
+            Set<String> named = new HashSet<>(run);
+            for (String name : run) {
+                measured.read(name).ifPresent(file -> named.addAll(file.classesNamed()));
+            }
+            return named.stream()
+                    .filter(own::contains)
+                    .map(CompiledClass::topLevel)
+                    .collect(Collectors.toSet());
         }
 
         /** A source that javac alone cannot compile, as with Kotlin or Lombok, may only have been checked out. */
@@ -131,17 +152,7 @@ final class StaleClasses {
     }
 
     /** The name of the scenario or service that a cost belongs to. */
-    static String programOf(Cost cost) {
+    private static String programOf(Cost cost) {
         return cost.serviceRow().map(ServiceRow::service).orElse(cost.scenario().name());
-    }
-
-    /** The top-level classes of the program's own code that messages have run. */
-    static Set<String> ownClasses(Cost cost) {
-        OwnCode own = OwnCode.of(cost.runs().fingerprint());
-        return cost.methods().keySet().stream()
-                .filter(own::declares)
-                .map(MethodKey::className)
-                .map(name -> name.split("\\$", 2)[0])
-                .collect(Collectors.toSet());
     }
 }

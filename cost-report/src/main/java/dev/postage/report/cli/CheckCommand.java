@@ -2,6 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.check.EditLoop;
 import dev.postage.report.check.Job;
+import dev.postage.report.check.WatchedJob;
 import dev.postage.report.check.WrittenReport;
 import dev.postage.report.cli.options.ConfigOptions;
 import dev.postage.report.cli.options.JvmOptions;
@@ -83,7 +84,9 @@ final class CheckCommand extends LaunchingCommand {
             return written(example).document().exitCode();
         }
         Configuration first = source.configuration(console, example);
-        return new EditLoop(job(first), () -> job(source.configuration(console)), Optional.of(first.file())).run();
+        return new EditLoop(
+                        new WatchedJob(job(first), () -> job(source.configuration(console)), Optional.of(first.file())))
+                .run();
     }
 
     /**

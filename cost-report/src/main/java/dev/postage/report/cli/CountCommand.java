@@ -3,6 +3,7 @@ package dev.postage.report.cli;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.check.EditLoop;
 import dev.postage.report.check.Job;
+import dev.postage.report.check.WatchedJob;
 import dev.postage.report.check.WrittenReport;
 import dev.postage.report.cli.options.HotOption;
 import dev.postage.report.cli.options.JvmOptions;
@@ -110,7 +111,7 @@ final class CountCommand extends LaunchingCommand {
     @Override
     public Integer call() throws LaunchException, IOException, InterruptedException {
         return watch.isSet()
-                ? new EditLoop(job(), this::job, Optional.empty()).run()
+                ? new EditLoop(new WatchedJob(job(), this::job, Optional.empty())).run()
                 : written().exitCode();
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * Digests the content of input files, without the secrets in them, and whatever line endings and byte-order mark they
- * were saved with. Not thread-safe.
+ * were saved with. The comments, addresses and paths in a file of settings are left out too. Not thread-safe.
  */
 final class FileDigest {
     private static final int DIGITS = 8;
@@ -26,6 +26,8 @@ final class FileDigest {
     private static final int MAX_SETTINGS_BYTES = 16 * 1024;
 
     private static final Pattern KEY_FILE = Pattern.compile("(?i).*\\.(pem|key|crt|jks|p12|pfx|keystore|keytab|env)");
+    private static final Pattern SETTINGS_FILE = Pattern.compile("(?i).*\\.(properties|ya?ml|conf|cfg|ini|toml)");
+    private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*#.*\\n?");
     private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
 
     private final MessageDigest digest = Sha256.create();
@@ -50,14 +52,21 @@ final class FileDigest {
         }
     }
 
-    private static String withoutSecrets(String text, Path file) {
+    private static String withoutSecrets(String content, Path file) {
+        String text = content;
+        if (SETTINGS_FILE.matcher(file.toString()).matches()) {
+            text = ValueDigest.withoutPlaces(COMMENT.matcher(content).replaceAll(""));
+        }
         if (text.length() <= MAX_SECRET_BYTES) {
             List<String> words = List.of(text.strip().split("\\s+", -1));
-            return NamedValue.ofArguments(words).stream().map(ValueDigest::of).collect(Collectors.joining(" "));
+            String numbers = ValueDigest.ofNumbersIn(text);
+            return NamedValue.ofArguments(words).stream()
+                    .map(ValueDigest::of)
+                    .collect(Collectors.joining(" ", numbers, ""));
         }
         Secrets secrets = new Secrets(file.toAbsolutePath().getParent());
         secrets.addCredentials(text);
-        return text.contains("-----BEGIN ") ? ValueDigest.SECRET : secrets.hideCredentialsIn(text);
+        return text.contains("-----BEGIN ") ? ValueDigest.SECRET : secrets.hideIn(text);
     }
 
     private void add(String text) {

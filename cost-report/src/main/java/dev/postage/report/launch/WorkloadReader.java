@@ -5,6 +5,7 @@ import dev.postage.report.runs.Redaction;
 import dev.postage.report.runs.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -12,9 +13,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -31,7 +34,15 @@ public final class WorkloadReader {
     /** The JDK's own properties name the files of the machine, such as its certificates. */
     private static final Pattern JDK_PROPERTY = Pattern.compile("-D(javax?|jdk|sun|com\\.sun|user)\\..*");
 
+    /** Matches the name of a setting or a file that holds a secret. Unlike {@code decode}, it must be a whole word. */
+    private static final Pattern SECRET_NAME = Pattern.compile(
+            "(?i).*(passw|passphrase|secret|credential|token|(?<![a-z])(api-?key|key|auth|pass|pwd)(?![a-z])).*");
+
+    /** Matches the programs that a load command may start, which change with the project. */
+    private static final Pattern TOOL = Pattern.compile(".*\\.jar|(mvnw|gradlew)(\\.\\w+)?");
+
     private final ScenarioPlan plan;
+    private final Contacts contacts;
     private final long deliveries;
     private final Instant start;
     private final Path directory;
@@ -40,11 +51,27 @@ public final class WorkloadReader {
     private final Map<String, String> fileNames = new HashMap<>();
 
     /**
+     * What the runs were seen to do.
+     *
+     * @param usesPorts whether the program may have connected to a port or opened one
+     * @param filesRead as the program named them; may be incomplete
+     */
+    public record Contacts(boolean usesPorts, Set<String> filesRead) {
+        /** These and those of another run. */
+        public Contacts with(boolean ports, List<String> files) {
+            Set<String> all = new HashSet<>(filesRead);
+            all.addAll(files);
+            return new Contacts(usesPorts || ports, all);
+        }
+    }
+
+    /**
      * @param deliveries those of the largest run, whose files count if their names contain the number
      * @param start a time before the first run
      */
-    public WorkloadReader(ScenarioPlan plan, long deliveries, Instant start) {
+    public WorkloadReader(ScenarioPlan plan, long deliveries, Instant start, Contacts contacts) {
         this.plan = plan;
+        this.contacts = contacts;
         this.deliveries = deliveries;
         this.start = start;
         this.directory = plan.program().directory().toAbsolutePath().normalize();
@@ -54,34 +81,33 @@ public final class WorkloadReader {
     /**
      * Reads it, once. It is unknown for a test or a benchmark, whose arguments are part of its name.
      *
-     * @param mayUsePorts whether the program has been seen to deal with anything outside its process
      * @throws LaunchException if an input file cannot be read
      */
-    public Workload read(boolean mayUsePorts) throws LaunchException {
+    public Workload read() throws LaunchException {
         if (plan.isTest() || BenchmarkCase.isOne(plan)) {
             return Workload.UNKNOWN;
         }
         try {
             JavaArguments java = new JavaArguments(plan.program().words());
-            addArguments(NamedValue.ofArguments(java.arguments()), mayUsePorts);
+            addArguments(NamedValue.ofArguments(java.arguments()));
             addProperties(java.options());
             addInputs(plan.program().inputs());
             if (plan.load().isPresent()) {
                 addLoad(plan.load().get().command());
             }
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException e) {
             throw new LaunchException("cannot read an input file of " + plan.name() + ": " + e.getMessage());
         }
         return new Workload(digests, fileNames);
     }
 
-    private void addArguments(List<NamedValue> arguments, boolean mayUsePorts) throws IOException {
+    private void addArguments(List<NamedValue> arguments) throws IOException {
         boolean afterHost = false;
         for (int i = 0; i < arguments.size(); i++) {
             NamedValue argument = arguments.get(i);
             String input = Integer.toString(i + 1);
             add(input, argument);
-            if ((mayUsePorts || afterHost) && ValueDigest.mayBePort(argument)) {
+            if ((contacts.usesPorts() || afterHost) && ValueDigest.mayBePort(argument)) {
                 digests.put(input, Workload.PORT + digests.get(input));
             }
             afterHost = Addresses.isCertain(argument.value());
@@ -117,25 +143,62 @@ public final class WorkloadReader {
         }
     }
 
-    /** Only the project's own files count, such as a script or the body of a request. Tools differ between machines. */
+    /** The command counts by its numbers, and by the project's files that it reads, such as the body of a request. */
     private void addLoad(String command) throws IOException {
+        boolean inVariable = command.contains("{env:");
+        digests.put(Workload.LOAD, inVariable ? Workload.ANY : ValueDigest.ofNumbersIn(command));
         List<Path> files = new ArrayList<>();
         for (String word : command.split("[\\s'\"=<@]+", -1)) {
-            pathOf(word)
-                    .filter(path -> path.startsWith(directory) && Files.isRegularFile(path))
-                    .ifPresent(files::add);
+            Optional<Path> path = pathOf(word);
+            if (path.isPresent() && isLoadData(path.get())) {
+                files.add(path.get());
+            }
         }
-        digests.put(Workload.LOAD, digestOf(files));
+        digests.put(Workload.LOAD_FILES, inVariable ? Workload.ANY : digestOf(files));
+    }
+
+    private boolean isLoadData(Path path) throws IOException {
+        return path.startsWith(directory)
+                && Files.isRegularFile(path)
+                && !TOOL.matcher(nameOf(path)).matches()
+                && !SECRET_NAME.matcher(nameOf(path)).matches()
+                && !wasWrittenByRuns(path);
     }
 
     private void add(String input, NamedValue setting) throws IOException {
-        Optional<Path> path = Redaction.suggestsSecret(setting.name()) ? Optional.empty() : pathOf(setting.value());
-        if (path.isEmpty()) {
+        Optional<Path> found = pathOf(setting.value());
+        if (found.isEmpty() || isOnlyAWord(setting.value(), found.get())) {
             digests.put(input, ValueDigest.of(setting));
             return;
         }
-        digests.put(input, isData(path.get()) ? digestOf(filesIn(path.get())) : Workload.ANY);
-        fileNames.put(input, String.valueOf(path.get().getFileName()));
+        Path path = found.get();
+        boolean secret =
+                SECRET_NAME.matcher(setting.name() + " " + nameOf(path)).matches();
+        if (secret || !isData(path)) {
+            digests.put(input, Workload.ANY);
+            return;
+        }
+        try {
+            digests.put(input, digestOf(filesIn(path)));
+            fileNames.put(input, nameOf(path));
+        } catch (AccessDeniedException | UncheckedIOException _) {
+            // the program cannot have read all of it either, as with the volume of a database
+            digests.put(input, Workload.ANY);
+        }
+    }
+
+    /** A word such as {@code test} is also the name of a folder by chance, unless the program has read from it. */
+    private boolean isOnlyAWord(String value, Path path) {
+        if (!value.matches("[\\w-]+") || !Files.isDirectory(path)) {
+            return false;
+        }
+        return contacts.filesRead().stream()
+                .flatMap(name -> pathOf(name).stream())
+                .noneMatch(file -> file.startsWith(path));
+    }
+
+    private static String nameOf(Path path) {
+        return String.valueOf(path.getFileName());
     }
 
     /** The file or folder that a value names; empty if there is none. */
@@ -160,18 +223,27 @@ public final class WorkloadReader {
         return Files.isRegularFile(path) || (path.startsWith(directory) && !path.equals(directory));
     }
 
-    /** Sorted, and without hidden files, which editors and desktops leave behind. */
+    /** Sorted, and without hidden files and folders, which editors and desktops leave behind. */
     private static List<Path> filesIn(Path path) throws IOException {
         if (!Files.isDirectory(path)) {
             return List.of(path);
         }
-        try (Stream<Path> below = Files.walk(path.toRealPath())) {
-            return below.filter(file -> Files.isRegularFile(file)
-                            && !file.getFileName().toString().startsWith("."))
+        Path folder = path.toRealPath();
+        try (Stream<Path> below = Files.walk(folder)) {
+            return below.filter(file -> Files.isRegularFile(file) && !isHidden(folder.relativize(file)))
                     .limit(MAX_FILES + 1)
                     .sorted(Comparator.comparing(file -> file.toString().replace('\\', '/')))
                     .toList();
         }
+    }
+
+    private static boolean isHidden(Path relative) {
+        for (Path name : relative) {
+            if (name.toString().startsWith(".")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private String digestOf(List<Path> files) throws IOException {

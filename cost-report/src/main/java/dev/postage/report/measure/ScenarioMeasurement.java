@@ -138,9 +138,9 @@ record ScenarioMeasurement(
     /** @param start a time before the first run */
     private List<RunSet> withWorkload(List<RunSet> measurements, Instant start) throws LaunchException {
         ScenarioPlan plan = planned.plan();
-        Workload workload = new WorkloadReader(
-                        plan, measurements.getFirst().upper().n(), start)
-                .read(runs.runner().hasReachedOut(plan));
+        long deliveries = measurements.getFirst().upper().n();
+        Workload workload =
+                new WorkloadReader(plan, deliveries, start, runs.runner().contactsOf(plan)).read();
         return withMetadata(measurements, metadata -> metadata.observing(seen -> seen.withWorkload(workload)));
     }
 

@@ -8,6 +8,8 @@ import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Load;
+import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Sizes;
 import dev.postage.report.launch.WorkloadReader;
 import dev.postage.report.measure.runner.ServiceRunner.Step;
@@ -27,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -69,8 +72,7 @@ record ServiceMeasurement(
 
         List<ServiceRow> rows = rows(jvms);
         Optional<List<String>> consumers = consumers(first.largest());
-        long messages = request.series().deliveries().getLast();
-        Workload workload = new WorkloadReader(service.plan(), messages, start).read(/* mayUsePorts= */ true);
+        Workload workload = workload(start);
         List<Judged> judged = new ArrayList<>();
         for (ServiceRow row : rows) {
             boolean holdsRest = rows.size() == 1 || row.name().equals(ServiceRow.BACKGROUND);
@@ -89,6 +91,14 @@ record ServiceMeasurement(
         measurements.replaceAll(
                 runs -> runs.withMetadata(metadata -> metadata.observing(seen -> seen.withWorkload(workload))));
         return Cost.of(Scenario.of(row.scenario(), Expectation.OPEN), List.copyOf(measurements), request.owners());
+    }
+
+    /** @param start a time before the service was started */
+    private Workload workload(Instant start) throws LaunchException {
+        ScenarioPlan plan = service.plan();
+        WorkloadReader.Contacts contacts =
+                new WorkloadReader.Contacts(!plan.program().mentions(Load.PORT), Set.of());
+        return new WorkloadReader(plan, request.series().deliveries().getLast(), start, contacts).read();
     }
 
     private Judged judged(Cost cost) {

@@ -1,10 +1,12 @@
 package dev.postage.report.runs;
 
 import dev.postage.agent.counts.ServiceCounts;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,6 +36,9 @@ public record Fingerprint(SortedMap<String, String> entries) {
 
     /** A digest of the JDK's classes that the messages ran. Only new baselines and comparisons of platforms have it. */
     public static final String JDK_CLASSES = PROGRAM + "jdkClasses";
+
+    /** Which of several {@link #INSIDE} methods the messages ran. Only baselines have it. */
+    public static final String INSIDE_RAN = PROGRAM + "insideRan";
 
     public static final String TEST_INPUTS = PROGRAM + "testInputs";
     public static final String SHARED_JVM = PROGRAM + "sharedJvm";
@@ -194,6 +199,18 @@ public record Fingerprint(SortedMap<String, String> entries) {
     /** The methods that counting was restricted to, separated by spaces; empty if everything was counted. */
     public Optional<String> inside() {
         return find(INSIDE);
+    }
+
+    /** Those of the {@link #inside} methods that are among these, as the user named them. */
+    public List<String> insideAmong(Set<MethodKey> methods) {
+        List<String> names = new ArrayList<>(List.of(inside().orElse("").split(" ", -1)));
+        names.removeIf(name -> methods.stream().noneMatch(method -> method.isNamed(name)));
+        return names;
+    }
+
+    /** The value of {@link #INSIDE_RAN}; empty in older baselines, and if there are not several such methods. */
+    public Optional<List<String>> insideRan() {
+        return find(INSIDE_RAN).map(names -> List.of(names.split(" ", -1)));
     }
 
     public boolean isBenchmark() {

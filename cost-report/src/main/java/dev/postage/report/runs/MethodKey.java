@@ -32,6 +32,12 @@ public record MethodKey(String className, String name, String descriptor) implem
         return className + "#" + name;
     }
 
+    /** Whether a user's name for a method, with or without a descriptor, stands for this one. */
+    public boolean isNamed(String given) {
+        return given.startsWith(className)
+                && (given.equals(qualifiedName()) || given.equals(qualifiedName() + descriptor));
+    }
+
     /** Whether this represents an allocated type rather than a method. */
     public boolean namesType() {
         return name.isEmpty() && className.startsWith(ALLOCATED);

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 /**
  * Digests of the work that a program was given, which show whether two measurements can be compared.
  *
- * @param digests by input: the position of an argument from 1, {@code -DNAME}, {@code $NAME}, {@link #STANDARD_INPUT}
- *     or {@link #LOAD}. Empty if they were not recorded
+ * @param digests by input: the position of an argument from 1, {@code -DNAME}, {@code $NAME}, {@link #STANDARD_INPUT},
+ *     {@link #LOAD} or {@link #LOAD_FILES}. Empty if they were not recorded
  * @param files the name of the file behind some inputs, for messages. They are never stored
  */
 public record Workload(SortedMap<String, String> digests, Map<String, String> files) {
@@ -27,8 +27,10 @@ public record Workload(SortedMap<String, String> digests, Map<String, String> fi
 
     public static final String STANDARD_INPUT = "stdin";
 
-    /** The files that a service's load command names. */
     public static final String LOAD = "load";
+
+    /** The files that a service's load command names. */
+    public static final String LOAD_FILES = "load.files";
 
     public Workload {
         digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
@@ -79,7 +81,8 @@ public record Workload(SortedMap<String, String> digests, Map<String, String> fi
     private String describe(String input) {
         String name = switch (input) {
             case STANDARD_INPUT -> "standard input";
-            case LOAD -> "the files of the load command";
+            case LOAD -> "the load command";
+            case LOAD_FILES -> "the files of the load command";
             default -> Character.isDigit(input.charAt(0)) ? "argument " + input : input;
         };
         return files.containsKey(input) ? name + " (" + files.get(input) + ")" : name;

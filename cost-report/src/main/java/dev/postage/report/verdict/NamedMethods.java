@@ -2,9 +2,12 @@ package dev.postage.report.verdict;
 
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Checks that the methods which {@code inside} names are still counted. */
@@ -16,28 +19,22 @@ final class NamedMethods {
      * have begun to run, since the user has then listed the old and the new name.
      */
     static List<String> lost(Recorded before, Cost now) {
-        List<String> lost = new ArrayList<>();
-        int gained = 0;
-        for (String name : now.runs().fingerprint().inside().orElse("").split(" ", -1)) {
-            boolean ran = isAmong(name, before.methods().keySet());
-            boolean runs = isAmong(name, now.methods().keySet());
-            if (ran && !runs) {
-                lost.add(name);
-            } else if (runs && !ran) {
-                gained++;
-            }
+        Fingerprint conditions = now.runs().fingerprint();
+        if (conditions.inside().isEmpty()
+                || !conditions.inside().equals(before.fingerprint().inside())) {
+            return List.of();
         }
-        return lost.size() > gained ? lost : List.of();
-    }
+        Optional<List<String>> recorded = before.fingerprint().insideRan();
+        List<String> ran =
+                recorded.orElseGet(() -> conditions.insideAmong(before.methods().keySet()));
+        List<String> lost = new ArrayList<>(ran);
+        lost.removeAll(conditions.insideAmong(now.methods().keySet()));
 
-    /** @param name as {@code package.Class#method}, perhaps with a descriptor */
-    private static boolean isAmong(String name, Set<MethodKey> methods) {
-        for (MethodKey method : methods) {
-            String qualified = method.qualifiedName();
-            if (name.equals(qualified) || name.equals(qualified + method.descriptor())) {
-                return true;
-            }
-        }
-        return false;
+        // without that record, a baseline only shows which of the program's own methods did not run
+        Set<MethodKey> known = new HashSet<>(now.methods().keySet());
+        known.removeIf(method -> recorded.isEmpty() && !before.isOwn(method));
+        List<String> gained = new ArrayList<>(conditions.insideAmong(known));
+        gained.removeAll(ran);
+        return lost.size() > gained.size() ? List.copyOf(lost) : List.of();
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class WorkloadReaderTest {
     @TempDir
     private Path folder;
+
+    private WorkloadReader.Contacts contacts = new WorkloadReader.Contacts(/* usesPorts= */ false, Set.of());
 
     @ParameterizedTest(name = "{0} -> {1}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -29,6 +32,8 @@ final class WorkloadReaderTest {
             Shop {n} 2000                   | Shop {n} 4000                    | argument 2
             -Dcodec=avro Shop {n}           | -Dcodec=json Shop {n}            | -Dcodec
             -Drows=100 Shop {n}             | -Drows=1234 Shop {n}             | -Drows
+            Shop --per-user 100 {n}         | Shop --per-user 10 {n}           | argument 2
+            Shop {n} http://a/all?rows=100  | Shop {n} http://a/all?rows=10    | argument 2
             Shop {n} --port 8080            | Shop {n} --port 9090             |
             Shop {n} localhost 5000         | Shop {n} localhost 6000          |
             Shop {n} amqp://one:5672/orders | Shop {n} amqp://other:80/orders  |
@@ -50,13 +55,14 @@ final class WorkloadReaderTest {
     }
 
     @Test
-    void aNumberMayBeAPortIfTheProgramReachesOut() throws Exception {
-        Workload before = reader("Shop {n} 8080", Instant.now()).read(/* mayUsePorts= */ true);
+    void aNumberMayBeAPortIfTheProgramUsesPorts() throws Exception {
+        contacts = contacts.with(/* ports= */ true, List.of());
+        Workload before = read("Shop {n} 8080");
 
-        assertThat(reader("Shop {n} 9090", Instant.now()).read(true).differencesFrom(before))
-                .isEmpty();
-        assertThat(reader("Shop {n} 80", Instant.now()).read(true).differencesFrom(before))
-                .hasSize(1);
+        assertThat(read("Shop {n} 9090").differencesFrom(before)).isEmpty();
+        assertThat(read("Shop {n} 80").differencesFrom(before)).hasSize(1);
+
+        contacts = new WorkloadReader.Contacts(/* usesPorts= */ false, Set.of());
         assertThat(read("Shop {n} 8080").differencesFrom(before)).isEmpty();
     }
 
@@ -77,8 +83,9 @@ final class WorkloadReaderTest {
     void aFolderCountsByItsVisibleFiles() throws Exception {
         Path orders = Files.createDirectory(folder.resolve("orders"));
         Files.writeString(orders.resolve("1.json"), "{}".repeat(100));
+        contacts = contacts.with(/* ports= */ false, List.of("orders/1.json"));
         Workload before = read("-Dinput=orders Shop {n}");
-        Files.writeString(orders.resolve(".DS_Store"), "icons");
+        Files.writeString(Files.createDirectory(orders.resolve(".idea")).resolve("workspace.xml"), "<tabs/>");
 
         assertThat(read("-Dinput=orders Shop {n}").differencesFrom(before)).isEmpty();
 
@@ -103,8 +110,59 @@ final class WorkloadReaderTest {
         Instant beforeRuns = Files.getLastModifiedTime(result).toInstant().minusSeconds(1);
         Files.createDirectory(folder.resolve("classes"));
 
-        assertThat(reader("Shop result.txt . classes", beforeRuns).read(false).digests())
+        assertThat(reader("Shop result.txt . ./classes", beforeRuns).read().digests())
                 .contains(Map.entry("1", "*"), Map.entry("2", "*"), Map.entry("3", "*"));
+    }
+
+    @Test
+    void aWordIsNoFolderUnlessTheProgramReadsFromIt() throws Exception {
+        Workload before = read("Shop --profile test {n}");
+        Files.writeString(Files.createDirectory(folder.resolve("test")).resolve("ShopTest.java"), "class ShopTest {}");
+
+        assertThat(read("Shop --profile test {n}")).isEqualTo(before);
+    }
+
+    @ParameterizedTest(name = "{1}: {2} -> {3}")
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            --body       | body.json        | {"rows":100}                 | {"rows":10}                  | true
+            --body       | body.json        | {"seats":["A1","A2"]}        | {"seats":["A1"]}             | true
+            --decode     | capture.txt      | 100                          | 10                           | true
+            --config     | shop.properties  | rows=100                     | rows=10                      | true
+            --config     | shop.properties  | # for Ann                    | # for everybody              | false
+            --config     | shop.properties  | db=jdbc:h2:tcp://one:9092/db | db=jdbc:h2:tcp://two:9093/db | false
+            --config     | shop.properties  | logs=/home/ann/logs          | logs=/builds/7/logs          | false
+            --token-file | access.txt       | 100                          | 10                           | false
+            """)
+    void aSmallFileDiffersOnlyByItsWork(String option, String name, String before, String now, boolean differs)
+            throws Exception {
+        String command = "Shop " + option + " " + name + " {n}";
+        Files.writeString(folder.resolve(name), before);
+        Workload earlier = read(command);
+        Files.writeString(folder.resolve(name), now);
+
+        assertThat(read(command).differencesFrom(earlier)).hasSize(differs ? 1 : 0);
+    }
+
+    @ParameterizedTest(name = "{0} -> {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            curl a:{port}/?rows=100&i={n} | curl a:{port}/?rows=10&i={n}   | the load command
+            curl -d @one.json a:8080/{n}  | curl -d @two.json a:8080/{n}   | the files of the load command
+            curl -u a:tulip7 a:8080/{n}   | /7/curl -su b:rose8 b:9090/{n} |
+            java -jar one.jar {n}         | java -jar two.jar {n}          |
+            """)
+    void aLoadCommandCountsByItsNumbersAndFiles(String before, String now, String difference) throws Exception {
+        for (String name : List.of("one.json", "two.json", "one.jar", "two.jar")) {
+            Files.writeString(folder.resolve(name), name.repeat(100));
+        }
+
+        assertThat(ofLoad(now).differencesFrom(ofLoad(before)))
+                .isEqualTo(difference == null ? List.of() : List.of(difference));
+    }
+
+    private Workload ofLoad(String command) throws LaunchException {
+        Program program = new Program(List.of("-jar", "shop.jar"), folder);
+        ScenarioPlan plan = ScenarioPlan.ofService("shop", program, List.of(), List.of(), new Load(command, "8080"));
+        return new WorkloadReader(plan, 400, Instant.now(), contacts).read();
     }
 
     @Test
@@ -113,12 +171,15 @@ final class WorkloadReaderTest {
     }
 
     private Workload read(String command) throws LaunchException {
-        return reader(command, Instant.now()).read(/* mayUsePorts= */ false);
+        return reader(command, Instant.now()).read();
     }
 
     private WorkloadReader reader(String command, Instant start) {
         Program program = new Program(List.of(("-cp classes " + command).split(" ", -1)), folder);
         return new WorkloadReader(
-                new ScenarioPlan("shop", program, List.of(), List.of(), ThreadFilter.standard()), 2_000, start);
+                new ScenarioPlan("shop", program, List.of(), List.of(), ThreadFilter.standard()),
+                2_000,
+                start,
+                contacts);
     }
 }

@@ -28,6 +28,7 @@ public final class ClassFile {
 
     // the tags of the constant pool
     private static final int UTF8 = 1;
+    private static final int CLASS = 7;
     private static final int STRING = 8;
     private static final int METHOD = 10;
     private static final int INTERFACE_METHOD = 11;
@@ -165,6 +166,18 @@ public final class ClassFile {
             char[] buffer = new char[reader.getMaxStringLength()];
             constants(reader, Set.of(STRING)).forEach(item -> strings.accept(reader.readUTF8(item, buffer)));
         });
+    }
+
+    /** The binary names of the classes in its constant pool, which include those whose constants javac has inlined. */
+    public List<String> classesNamed() {
+        List<String> names = new ArrayList<>();
+        read(reader -> {
+            char[] buffer = new char[reader.getMaxStringLength()];
+            for (int item : constants(reader, Set.of(CLASS))) {
+                names.add(reader.readUTF8(item, buffer).replace('/', '.'));
+            }
+        });
+        return names;
     }
 
     /** The offset after the tag of each constant that has one of these tags. */

@@ -1,5 +1,6 @@
 package dev.postage.report.document.format;
 
+import dev.postage.report.document.section.NotCheckedNotes;
 import dev.postage.report.document.section.comparison.FindingView;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.VerdictFormatter;
@@ -113,7 +114,8 @@ public final class JUnitXml {
         if (measured.verdict() != Judgement.Word.NOT_CHECKED) {
             return outcome(measured.verdict().exitCode());
         }
-        return report.outcome() == ExitCode.NOT_COMPARABLE ? Outcome.ERROR : Outcome.SKIPPED;
+        boolean blocks = report.gaps().everything() || NotCheckedNotes.lacksLimits(report);
+        return blocks && report.outcome() == ExitCode.NOT_COMPARABLE ? Outcome.ERROR : Outcome.SKIPPED;
     }
 
     private static Outcome outcome(ExitCode code) {

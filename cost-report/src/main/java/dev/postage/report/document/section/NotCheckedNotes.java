@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says what a report has not checked. Rows that are new, failing or waived have notes in {@code SuiteWarnings}. */
-final class NotCheckedNotes {
+public final class NotCheckedNotes {
     private static final int MAX_NAMED = 3;
 
     private NotCheckedNotes() {}
@@ -55,7 +55,7 @@ final class NotCheckedNotes {
     }
 
     /** Whether the result has no verdict only because something was counted without a limit. */
-    static boolean lacksLimits(Result report) {
+    public static boolean lacksLimits(Result report) {
         return report.outcome() == ExitCode.NOT_COMPARABLE
                 && report.differences().isEmpty()
                 && !report.gaps().unlimited().isEmpty()

@@ -71,7 +71,7 @@ public final class IncomparabilityFormatter {
             case Obstacle.StaleClasses(List<String> files) ->
                 List.of(reason("These counts are of older code: " + PlainText.abridged(files, ", ", MAX_NAMED, "file")
                         + (files.size() == 1 ? " has" : " have")
-                        + " changed since the build. Build, and measure again."));
+                        + " changed since the build. Rebuild, and measure again."));
             case Obstacle.OtherThreads others -> otherThreads(others);
             case Obstacle.LaterWork later -> laterWork(later);
             case Obstacle.UnmeasuredMetric unmeasured -> List.of(reason(unmeasured(unmeasured, baseline)));

@@ -17,6 +17,7 @@ import dev.postage.report.launch.ScenarioLauncher;
 import dev.postage.report.launch.ScenarioLauncher.Action;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.TempFolder;
+import dev.postage.report.launch.WorkloadReader;
 import dev.postage.report.launch.process.ChildProcess;
 import dev.postage.report.launch.process.Command;
 import dev.postage.report.launch.process.ProcessResult;
@@ -28,8 +29,10 @@ import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -43,6 +46,7 @@ public final class ScenarioRunner {
     private boolean startsAhead;
     private boolean isolated;
     private final Set<ScenarioPlan> reachingOut = new HashSet<>();
+    private final Map<ScenarioPlan, WorkloadReader.Contacts> contacts = new HashMap<>();
     private List<Expected> expected = List.of();
 
     /** The scenario whose classes were last restored from the cache. All of its runs must start with the same ones. */
@@ -112,6 +116,11 @@ public final class ScenarioRunner {
     /** Whether one of its runs of the scenario has written a file or reached another process. */
     public boolean hasReachedOut(ScenarioPlan plan) {
         return reachingOut.contains(plan);
+    }
+
+    /** What its runs of the scenario have shown about ports and input files. */
+    public WorkloadReader.Contacts contactsOf(ScenarioPlan plan) {
+        return contacts.getOrDefault(plan, new WorkloadReader.Contacts(/* usesPorts= */ false, Set.of()));
     }
 
     /** The folder of the JDK that runs the programs. */
@@ -326,6 +335,7 @@ public final class ScenarioRunner {
             if (log.reachedOut()) {
                 reachingOut.add(plan);
             }
+            contacts.put(plan, contactsOf(plan).with(log.reachedOtherProcesses(), log.filesRead()));
             if (isolated && log.reachedOut()) {
                 throw new LaunchException(plan.name() + " may share a file or port with other scenarios");
             }

@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 
 /** Explains why scenarios got neither a pass nor a breach, with one section for each kind of reason. */
 public final class UnjudgedSections {
+    private static final String OTHER_INPUT_ADVICE =
+            "Both sides need the same input. To change it, give the scenario a new name, in a branch of its own.";
 
     private UnjudgedSections() {}
 
@@ -50,7 +52,7 @@ public final class UnjudgedSections {
         return List.of(
                 section(report, "Not exact enough for a verdict", undecided, UnjudgedSections::undecided),
                 section(report, "Not exact", inexact, VariationTables::of),
-                section(report, "Not comparable", incomparable, UnjudgedSections::notComparable),
+                section(report, "Not comparable", incomparable, measured -> notComparable(report, measured)),
                 outdatedBaselines(report),
                 list("No baseline", Tone.WARNING, new Content().items("scenario", withoutBaseline)),
                 list(
@@ -137,11 +139,16 @@ public final class UnjudgedSections {
                         .paragraph("Until then, set the limit outside the measured range to get a verdict.");
     }
 
-    private static Content notComparable(Measured measured) {
+    private static Content notComparable(Result report, Measured measured) {
         Content content = new Content();
         for (Verdict.Obstacle obstacle : otherObstacles(measured)) {
             List<Reason> reasons = IncomparabilityFormatter.reasons(
                     obstacle, measured.judgement().baselineName());
+            if (obstacle instanceof Verdict.Obstacle.OtherInput
+                    && report.differences().isPresent()) {
+                // there is no baseline to save again
+                reasons = List.of(reasons.getFirst(), new Reason(OTHER_INPUT_ADVICE, List.of()));
+            }
             // a test has neither a delivery point nor --exclude
             boolean withoutAdvice = measured.comesFromTest()
                     && (obstacle instanceof Verdict.Obstacle.LaterWork
