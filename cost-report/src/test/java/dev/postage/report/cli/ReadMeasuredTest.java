@@ -112,11 +112,11 @@ final class ReadMeasuredTest extends ReadCommandFixture {
     }
 
     @Test
-    void anEditedTestThatGrowsGetsANoticeAndASliverChecksNothing() throws IOException {
+    void anEditedTestThatGrowsLeavesNoVerdictAndASliverChecksNothing() throws IOException {
         save(suite().test("a", calling(0, 5_000)).test("b", calling(0, 100)));
 
         assertThat(check(
-                                0,
+                                4,
                                 edited(Edit.NEW_CALL)
                                         .test("a", calling(0, 40_000).edited())
                                         .test("b", calling(0, 84)))
@@ -124,7 +124,7 @@ final class ReadMeasuredTest extends ReadCommandFixture {
                 .contains(
                         "CartTest.a was edited and costs more (instructions 6,000 -> 41,000)",
                         "Cart.m0(Cart.java:1), with 2,550 -> 40,000 instructions per call",
-                        "Passed, but an edited test costs much more",
+                        "No verdict: an edited test may hide growth in the changed code",
                         "its tests have changed");
     }
 

@@ -2,11 +2,13 @@ package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -106,7 +108,17 @@ final class CompareMaven4IT {
         List<String> words = new ArrayList<>(List.of("compare", "main"));
         words.addAll(List.of(arguments));
         Map<String, String> variables = Map.of("POSTAGE_CACHE", shop.warmCache());
-        return CommandLineProcess.startIn(folder.resolve("shop"), folder, List.of(), variables, words)
-                .ends(exitCode);
+        CommandLineProcess command =
+                CommandLineProcess.startIn(folder.resolve("shop"), folder, List.of(), variables, words);
+        // Maven 4 starts slowly, and a comparison has several builds
+        assertThat(command.process().waitFor(15, TimeUnit.MINUTES)).isTrue();
+        // a test that fails in a copy leaves the log of that build for the user
+        try (DirectoryStream<Path> logs =
+                Files.newDirectoryStream(folder.resolve("temporary"), "postage-build-*.log")) {
+            for (Path log : logs) {
+                Files.delete(log);
+            }
+        }
+        return command.ends(exitCode);
     }
 }

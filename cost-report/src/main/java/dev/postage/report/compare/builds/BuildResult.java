@@ -40,6 +40,9 @@ public record BuildResult(
 
     private static final Pattern EXCEPTION = Pattern.compile("((?:\\w+\\.)+[A-Z][\\w$]*)(?::|$)");
 
+    /** The start of the summary of a tool that has printed no error in its usual form. */
+    private static final Pattern EXIT_CODE = Pattern.compile("exit code \\d+");
+
     /** The start of a compiler's error. */
     private static final Pattern SOURCE_LINE =
             Pattern.compile("(?:e: )?([\\w./\\\\$-]+\\.(?:java|kt|groovy|scala)):[ \\[(]*(\\d+)");
@@ -111,7 +114,10 @@ public record BuildResult(
             } else if (plugin.lookingAt()) {
                 return plugin.group(1) + " failed; " + FailureReason.SEE_OUTPUT;
             }
-            return FailureReason.of(List.of(output));
+            Matcher exit = EXIT_CODE.matcher(output);
+            return exit.lookingAt()
+                    ? exit.group() + "; " + FailureReason.SEE_OUTPUT
+                    : FailureReason.of(List.of(output));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.postage.report.compare.builds.Build;
+import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.compare.builds.TestSelection;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.console.Progress;
@@ -241,8 +242,12 @@ final class WorkingCopyTest {
                     new Build.Invocation(copy("app/sub").prefix(), List.of(), false),
                     cleanup,
                     new Progress());
-            assertThat(build.runAgain(TestSelection.NONE, "testing").breakdown())
-                    .contains("exit code 7: " + files.get(1));
+            BuildResult result = build.runAgain(TestSelection.NONE, "testing");
+
+            assertThat(result.breakdown()).contains("exit code 7; see its output in the log");
+            assertThat(result.failures().values())
+                    .extracting(BuildResult.Failure::output)
+                    .containsExactly("exit code 7: " + files.get(1));
         }
     }
 
