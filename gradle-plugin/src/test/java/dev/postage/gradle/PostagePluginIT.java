@@ -114,7 +114,7 @@ final class PostagePluginIT {
     @Test
     void checksScenariosAgainstTheirBaseline() throws Exception {
         assertThat(gradle.passes("postageCheck")).contains("No baseline found");
-        assertThat(gradle.with("CI", "true").fails("postageCheck")).contains("nothing was checked");
+        assertThat(gradle.with("CI", "true").fails("postageCheck")).contains("neither a limit nor a baseline for row");
         assertThat(gradle.passes("postageSaveBaseline", "postageCheck"))
                 .containsPattern("row .* 1\\.0 +32\\.0 .* pass");
         Path summary = folder.resolve("summary.md");

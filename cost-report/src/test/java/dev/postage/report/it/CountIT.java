@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +66,9 @@ final class CountIT {
     @Tag("ci")
     @Test
     void findsOneMoreObjectThanInTheBaseline() throws Exception {
-        count("plain", "--at", "12,24", "--delivery", POINT, "--save-baseline", "main")
+        // the kind stands for a change to the code, so the baseline must not record it as input
+        String[] saving = words("{env:KIND}", "--at", "12,24", "--delivery", POINT, "--save-baseline", "main");
+        CommandLineRun.of(folder, Map.of("KIND", "plain"), console -> console.execute(saving))
                 .ends(0);
         assertThat(folder.resolve("baselines/main.txt"))
                 .content()

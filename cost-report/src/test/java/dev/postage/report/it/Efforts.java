@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -23,8 +24,9 @@ record Efforts(Path folder) {
         List<String> words = new ArrayList<>(List.of("--at", at, "--json", JSON));
         words.addAll(List.of(options));
         words.addAll(List.of("--", "-cp", TestPrograms.classes().toString(), Effort.class.getName()));
-        words.addAll(List.of(steps, Integer.toString(objects), "{n}"));
-        return Measurement.of(folder, words);
+        // they stand for a change to the code, and a baseline would take arguments for other input
+        words.addAll(List.of("{env:STEPS}", "{env:OBJECTS}", "{n}"));
+        return Measurement.of(folder, words, Map.of("STEPS", steps, "OBJECTS", Integer.toString(objects)));
     }
 
     /** The scenario in the latest JSON result. */

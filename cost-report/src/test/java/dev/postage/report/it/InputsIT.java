@@ -68,7 +68,8 @@ final class InputsIT {
                                 "main")
                         .ends(4)
                         .out())
-                .contains("input.environment: SHOP_NAME=*** -> CACHE=true SHOP_NAME=***");
+                .contains(
+                        "input.environment: SHOP_NAME=*** -> CACHE=true SHOP_NAME=***", "baseline main in $SHOP_NAME");
     }
 
     @Test

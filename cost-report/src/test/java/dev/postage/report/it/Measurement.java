@@ -19,12 +19,17 @@ import java.util.Map;
 record Measurement(CommandLineRun run, Cost cost) {
     /** @param arguments the words after {@code count}; source lines take further JVMs, and are only measured with {@code --lines} */
     static Measurement of(Path folder, List<String> arguments) throws IOException {
+        return of(folder, arguments, Map.of());
+    }
+
+    /** The same with more variables in the command's environment. */
+    static Measurement of(Path folder, List<String> arguments, Map<String, String> variables) throws IOException {
         List<Judged> judged = new ArrayList<>();
         List<String> words = new ArrayList<>(arguments);
         if (!words.contains("--lines")) {
             words.add(0, "--no-lines");
         }
-        CommandLineRun run = CommandLineRun.of(folder, Map.of(), console -> {
+        CommandLineRun run = CommandLineRun.of(folder, variables, console -> {
             Report report = CountSteps.measure(console.console(), words.toArray(String[]::new));
             judged.addAll(report.judged());
             return report.exitCode().code();

@@ -10,6 +10,7 @@ import dev.postage.report.sample.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,7 +57,9 @@ final class OtherThreadsIT {
 
     @Test
     void aBaselineWatchesTheWorkerUnderAnyName() throws Exception {
-        assertThat(run("count --save-baseline main", "worker 1000 2.1").ends(0).out())
+        assertThat(run("count --save-baseline main", "{env:THREAD} {env:STEPS} 2.1")
+                        .ends(0)
+                        .out())
                 .contains("Relay: counted main, but not worker (");
         assertThat(run("count --baseline main", "sender 2000 2.1").ends(0).out())
                 .startsWith("Passed: some costs have grown, but within the limits.\n\nMore work on other threads")
@@ -118,7 +121,10 @@ final class OtherThreadsIT {
     private CommandLineRun run(String command, String arguments) throws IOException {
         String[] words =
                 (command + " --at 20,40 --delivery Relay#handle -- -cp classes Relay {n} " + arguments).split(" ");
-        Map<String, String> variables = RememberingMaven.install(Files.createTempDirectory(folder, "home"));
+        Map<String, String> variables =
+                new HashMap<>(RememberingMaven.install(Files.createTempDirectory(folder, "home")));
+        // for the arguments that stand for the code, which a baseline must not record as input
+        variables.putAll(Map.of("THREAD", "worker", "STEPS", "1000"));
         return CommandLineRun.of(folder, variables, console -> console.execute(words));
     }
 }

@@ -85,7 +85,7 @@ final class PeakMemoryIT {
 
     @Test
     void bufferingFailsAgainstABaselineThatStreamedAsManyBytes() throws IOException {
-        count(FEW + "--metric peak.bytes --save-baseline main", "Rows stream {n} 100")
+        count(FEW + "--metric peak.bytes --save-baseline main", "Rows {env:WAY} {n} 100")
                 .ends(0);
         count(FEW + "--baseline main", "Rows stream {n} 100").ends(0);
 
@@ -110,7 +110,9 @@ final class PeakMemoryIT {
     }
 
     private CommandLineRun count(String options, String arguments) throws IOException {
-        return CommandLineRun.of(folder, ("count --no-lines " + options + " -- -cp classes " + arguments).split(" +"));
+        String[] words = ("count --no-lines " + options + " -- -cp classes " + arguments).split(" +");
+        // for an argument that stands for the code, which a baseline must not record as input
+        return CommandLineRun.of(folder, Map.of("WAY", "stream"), console -> console.execute(words));
     }
 
     private static long number(String text) {

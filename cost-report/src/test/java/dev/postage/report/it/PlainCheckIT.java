@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +30,7 @@ final class PlainCheckIT {
 
     @Test
     void failsOnARareSleepAgainstTheOnlyBaseline() throws Exception {
-        configure(Napper.class, "0", "limits: [instructions<=+5%]");
+        configure(Napper.class, "{env:NAPS}", "limits: [instructions<=+5%]");
         assertThat(check().ends(4).out()).contains("without a baseline", "--save-baseline main");
         check("--save-baseline", "release").ends(0);
 
@@ -73,6 +74,7 @@ final class PlainCheckIT {
     private CommandLineRun check(String... options) throws IOException {
         List<String> words = new ArrayList<>(List.of("check", "--no-lines"));
         words.addAll(List.of(options));
-        return CommandLineRun.of(folder, words.toArray(String[]::new));
+        // for an argument that stands for the code, which a baseline must not record as input
+        return CommandLineRun.of(folder, Map.of("NAPS", "0"), console -> console.execute(words.toArray(String[]::new)));
     }
 }
