@@ -48,7 +48,11 @@ final class InitIT {
         assertThat(CommandLineRun.of(folder, "bench-code").ends(0).out())
                 .containsPattern("pass \\(3 limits and \\d+ default limits\\)");
         Files.writeString(file, text.replace("\"10\", \"1\"", "\"10\", \"2\""));
-        assertThat(CommandLineRun.of(folder, "bench-code", "--no-lines").ends(3).out())
+        assertThat(CommandLineRun.of(folder, "check", "--no-lines").ends(4).out())
+                .contains("The input differs from that of baseline main in argument 2.");
+        assertThat(CommandLineRun.of(folder, "bench-code", "--no-lines", "--no-baseline")
+                        .ends(3)
+                        .out())
                 .contains("objects<=1 ");
 
         Files.writeString(file, text + "# the end\n");
