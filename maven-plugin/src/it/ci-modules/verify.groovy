@@ -5,12 +5,15 @@ assert new File(basedir, 'shop/baselines/main.txt').isFile()
 assert text('missing.log').contains('missing.yaml, which does not exist')
 
 assert text('pass.log') =~ /row +[\d.]+ +1\.0 +32\.0 .* pass/
-assert text('fail.log') =~ /objects +(1\.0 +)?2\.0 /
-assert text('fail.log') =~ /bytes +(32\.0 +)?112\.0 /
-assert text('fail.log').contains('Till.add(Till.java:8) allocates byte[]: ')
-assert text('fail.log').contains('bytes<=40')
-assert text('fail.log').contains('objects<=1')
-assert text('fail.log').contains('A message costs more than its limit')
+
+// a quiet Maven 4 leaves standard output on the console, and out of its own log file
+def failure = text('fail.log') + text('build.log')
+assert failure =~ /objects +(1\.0 +)?2\.0 /
+assert failure =~ /bytes +(32\.0 +)?112\.0 /
+assert failure.contains('Till.add(Till.java:8) allocates byte[]: ')
+assert failure.contains('bytes<=40')
+assert failure.contains('objects<=1')
+assert failure.contains('A message costs more than its limit')
 assert text('target/postage/report.html').contains('112.0')
 // one entry for each of the three measurements: save, pass and fail
 def summary = text('shop/summary.md').readLines()

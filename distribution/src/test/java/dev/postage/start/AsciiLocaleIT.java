@@ -83,7 +83,7 @@ class AsciiLocaleIT {
         String words = "count --at 1,20,40 --delivery Größe#zähle --json größe.json -- -cp grüße Größe {n} über";
         String printed = script(environment, words.split(" "));
         // an array of 4 bytes behind a head of 16, rounded up to 8
-        assertThat(printed).containsPattern("Größe +\\d+\\.0 +1\\.0 +24\\.0 .* exact +pass");
+        assertThat(printed).containsPattern("Größe +\\d+\\.0 +1\\.0 +24\\.0 .* exact +counted");
         assertThat(Files.readString(postage.folder().resolve("größe.json"))).contains("\"Größe\"");
         assertThat(script(environment, "amqp", "inspect", "--json", "--hex-lines", "grüße.hex"))
                 .startsWith("{\"ok\":true,");

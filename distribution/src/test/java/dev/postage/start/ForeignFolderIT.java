@@ -53,7 +53,7 @@ class ForeignFolderIT {
         String printed = postage.java(
                 0, "-jar", "postage.jar", "count", "--at", "20,40", "--", "-cp", "classes", "Import", "{n}");
         // an array of 84 bytes behind a head of 16, rounded up to 8
-        assertThat(printed).containsPattern("Import +\\d+\\.0 +1\\.0 +104\\.0 .* exact +pass");
+        assertThat(printed).containsPattern("Import +\\d+\\.0 +1\\.0 +104\\.0 .* exact +counted");
     }
 
     @Tag("ci")

@@ -106,12 +106,12 @@ final class GateIT {
                 .containsPattern(" \\+1\\.0 +\\+32\\.0 +\\+[0-9.]+ ns +" + Effort.class.getName() + "\\.handle");
         List<String> now = Files.readAllLines(file);
         assertThat(now).anyMatch(line -> line.matches("  steady \\S+ 2 64"));
-        // what one message costs, the run that is made of it, its work, the method, the type, and the digests
+        // what one message costs, the run that is made of it, its work, the method, the type, and a digest
         assertThat(now.stream()
                         .filter(line -> !before.contains(line))
                         .map(line ->
                                 line.strip().replaceFirst("^condition ", "").replaceFirst(" .*", "")))
-                .containsExactly("steady", "run", "work", "method", "type", "program.arguments", "program.jdkClasses");
+                .containsExactly("steady", "run", "work", "method", "type", "program.jdkClasses");
         TWO.get().judged(folder, "--baseline", "main").ends(0);
     }
 
@@ -135,7 +135,7 @@ final class GateIT {
     @Test
     void oneMeasurementShowsThatJvmsCountTheSame() throws Exception {
         assertThat(ONE.get().judged(folder, "--json", JSON, "--verbose").ends(0).out())
-                .containsPattern(" exact +pass")
+                .containsPattern(" exact +counted")
                 .contains(
                         "exact: each method's counts were identical in the first 9 messages of 3 fresh JVMs and in all 20"
                                 + " messages of two of them.");
@@ -145,7 +145,7 @@ final class GateIT {
                 .containsExactly("1", "10", "20");
 
         assertThat(efforts.count("10,20", "10", 1, "--verbose").ends(0).out())
-                .containsPattern(" exact +pass")
+                .containsPattern(" exact +counted")
                 .contains(
                         "exact: each method's counts were identical in the runs of 10 and 20 messages, each in 2 fresh JVMs.");
         assertThat(efforts.scenario().at("/exact").asBoolean()).isTrue();

@@ -57,7 +57,7 @@ final class ProveIT {
                 .ends(0);
         assertThat(run.out())
                 .contains("What one message costs, averaged over 10 messages (unit: instructions)\n")
-                .containsPattern("Growing +24\\.0 +1\\.0 +16\\.0 .* exact, proved +pass")
+                .containsPattern("Growing +24\\.0 +1\\.0 +16\\.0 .* exact, proved +counted")
                 .contains(
                         "proved: the cost of each method is linear (messages 11 to 20 cost the same as messages 21 to 30)"
                                 + " and repeatable (runs of 1, 10, 20 and 30 messages, each in 2 fresh JVMs).\n")
@@ -138,7 +138,7 @@ final class ProveIT {
     void provesWholeRunsWithoutADeliveryPoint() throws Exception {
         CommandLineRun run = count("even", "--prove", "--verbose").ends(0);
         assertThat(run.out())
-                .containsPattern("Growing +24\\.0 +1\\.0 +16\\.0 .* exact, proved +pass")
+                .containsPattern("Growing +24\\.0 +1\\.0 +16\\.0 .* exact, proved +counted")
                 .containsPattern("Growing +20 +unknown ");
         assertThat(scenario().at("/runs/0/seen").isNull()).isTrue();
         assertThat(scenario().at("/runs/0/asked").asLong()).isEqualTo(10);

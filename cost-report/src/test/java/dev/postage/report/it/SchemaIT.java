@@ -53,10 +53,10 @@ final class SchemaIT {
     @Test
     void whatVariesIsNotExactInTheFirstAndHasASpreadInTheSecond() throws Exception {
         bench(1).ends(4);
-        assertThat(found("/verdict")).containsExactly("not-exact", "pass");
+        assertThat(found("/verdict")).containsExactly("not-exact", "not-checked");
         assertThat(found("/steady/instructions/difference")).endsWith("468");
-        assertThat(bench(2).ends(0).out()).containsPattern("chance .* varies by .*% +pass");
-        assertThat(found("/verdict")).containsExactly("pass", "pass");
+        assertThat(bench(2).ends(0).out()).containsPattern("chance .* varies by .*% +counted");
+        assertThat(found("/verdict")).containsExactly("not-checked", "not-checked");
         assertThat(found("/exact")).containsExactly("false", "true");
         assertThat(found("/steady/instructions/difference")).endsWith("468");
         assertThat(found("/steady/blocks/difference")).containsExactly("4", "8");

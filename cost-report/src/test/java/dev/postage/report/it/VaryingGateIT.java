@@ -55,7 +55,7 @@ final class VaryingGateIT {
         assertThat(efforts.scenario().at("/exact").asBoolean()).isFalse();
 
         assertThat(efforts.count(AT, "10", 1, "--varies").ends(0).out())
-                .containsPattern(" unconfirmed, measured once +pass")
+                .containsPattern(" unconfirmed, measured once +counted")
                 .doesNotContain("exact:");
     }
 
