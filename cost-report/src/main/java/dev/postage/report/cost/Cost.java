@@ -5,6 +5,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ServiceRow;
+import dev.postage.report.runs.Workload;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,14 @@ public record Cost(
 
     Cost withOtherWindow(Cost other) {
         return with(stability.with(exactness(), Optional.of(other)), diagnosis);
+    }
+
+    /** A copy that can be compared with the cost of any input. */
+    public Cost withoutWorkload() {
+        RunSet anyInput =
+                runs.withMetadata(metadata -> metadata.observing(seen -> seen.withWorkload(Workload.UNKNOWN)));
+        Optional<Cost> otherWindow = stability.otherWindow().map(Cost::withoutWorkload);
+        return new Cost(scenario, figures, breakdown, stability.with(exactness(), otherWindow), anyInput, diagnosis);
     }
 
     /** A copy that is known to leave out the bytecode of these JDK methods. */

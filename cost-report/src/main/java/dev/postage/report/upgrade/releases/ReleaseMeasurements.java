@@ -174,8 +174,8 @@ public final class ReleaseMeasurements {
         ScenarioPlan plan = release.plan().counting(ThreadFilter.standard());
         ByteArrayOutputStream ignored = new ByteArrayOutputStream();
         return meter.measure(plan, ignored) instanceof Judged all
-                ? Optional.of(
-                        new MeasuredRelease(release.version(), release.jars(), plan, all.cost(), release.printed()))
+                ? Optional.of(new MeasuredRelease(
+                        release.version(), release.jars(), plan, all.cost().withoutWorkload(), release.printed()))
                 : Optional.empty();
     }
 
@@ -202,7 +202,8 @@ public final class ReleaseMeasurements {
         }
         List<String> lines =
                 printed.toString(StandardCharsets.UTF_8).lines().distinct().toList();
-        return new MeasuredRelease(version, jars, plan, judged.cost(), lines);
+        // all releases get the same command, so their input only differs where the user has asked for that
+        return new MeasuredRelease(version, jars, plan, judged.cost().withoutWorkload(), lines);
     }
 
     /** Prepares and compiles the program for a release, and returns how it runs. */
