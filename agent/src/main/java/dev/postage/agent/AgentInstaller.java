@@ -65,6 +65,7 @@ import dev.postage.agent.repeats.RepeatWatcher;
 import dev.postage.agent.runtime.AgentHooks;
 import dev.postage.agent.runtime.CountingTransformer;
 import dev.postage.agent.runtime.JacocoHook;
+import dev.postage.agent.runtime.MessageMeter;
 import dev.postage.agent.runtime.RuntimeTypeRegistry;
 import dev.postage.agent.runtime.SeedTransformer;
 import dev.postage.agent.runtime.SharedJvm;
@@ -80,7 +81,6 @@ import dev.postage.agent.startup.FixedDateGuard;
 import dev.postage.agent.startup.FreshSeeds;
 import dev.postage.agent.startup.IdentityHashCodes;
 import dev.postage.agent.startup.LambdaForms;
-import dev.postage.agent.startup.PeakSetUp;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.SoftReference;
@@ -204,6 +204,7 @@ final class AgentInstaller {
                 hooks,
                 options.own(),
                 watched);
+        deliveries.lookForLoopsIn(options.messages().loopClasses());
         ClassInstrumenter instrumenter = new ClassInstrumenter(
                 deliveries, unit, options.layout(unit), options.timed(), options.tracksContacts(), probes);
         ConstantPatcher patcher = options.pinned() ? ConstantPatcher.on() : ConstantPatcher.off();
@@ -287,7 +288,11 @@ final class AgentInstaller {
         if (options.held()) {
             awaitTurn();
         }
-        atExit(new ShutdownHook(exit, cache, startupWriter, libraries, PeakSetUp.install(instrumentation, options)));
+        if (options.messages().peak().isPresent()) {
+            BootClasses.open(instrumentation, Object.class, "java.lang.ref");
+        }
+        MessageMeter messages = new MessageMeter(options, instrumentation, registry, coverage, threads());
+        atExit(new ShutdownHook(exit, cache, startupWriter, libraries, messages));
         for (int i = 0; i < options.metrics().size(); i++) {
             options.metrics().get(i).start();
         }
@@ -306,7 +311,10 @@ final class AgentInstaller {
             PostageClock.begin();
         }
         FixedDateGuard.begin(options);
-        PostageLoopFinder.snapshotAfter(options.iterations() / 2, options.lastSnapshotIteration());
+        PostageLoopFinder.snapshotAfter(
+                options.iterations() / 2,
+                options.lastSnapshotIteration(),
+                options.messages().loop());
         PostageThreads.begin(threads, allocated.of(threads));
         snapshots.begin(exit);
     }

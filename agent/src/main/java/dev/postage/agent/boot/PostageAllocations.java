@@ -18,8 +18,8 @@ public final class PostageAllocations {
     public static void array(int length, long[] counts, int slot, int type) {
         counts[slot]++;
         counts[slot + 1] += PostageLayout.arrayBytes(length, type);
-        if (PostagePeak.watching) {
-            PostagePeak.mayHaveAllocated();
+        if (PostageMessages.watching) {
+            PostageMessages.mayHaveAllocated();
         }
     }
 
@@ -173,8 +173,8 @@ public final class PostageAllocations {
             long[] page = PostageCounters.page(classNumber);
             page[slot]++;
             page[slot + 1] += bytes;
-            if (PostagePeak.watching) {
-                PostagePeak.mayHaveAllocated();
+            if (PostageMessages.watching) {
+                PostageMessages.mayHaveAllocated();
             }
         }
     }

@@ -44,8 +44,8 @@ public final class PostageCounters {
         if (state.criticalSection != null && !state.criticalSection.hasEntered(classNumber, method)) {
             state.criticalSection.enters(classNumber, page, method);
         }
-        if (PostagePeak.watching) {
-            PostagePeak.mayHaveAllocated();
+        if (PostageMessages.watching) {
+            PostageMessages.mayHaveAllocated();
         }
         return page;
     }

@@ -95,7 +95,7 @@ public final class PostageDeliveries {
             return;
         }
         if (state.deliveryDepth == 1) {
-            PostagePeak.ends(PostagePeak.DELIVERY);
+            PostageMessages.ends(PostageMessages.DELIVERY);
         }
         leaves(state, thrown);
         if (--state.deliveryDepth == 0) {
@@ -151,7 +151,7 @@ public final class PostageDeliveries {
     /** A call of a suspend function has its result, on any thread. */
     static void completes(PostageSuspendCall call, boolean thrown) {
         if (call.delivery) {
-            PostagePeak.ends(PostagePeak.DELIVERY);
+            PostageMessages.ends(PostageMessages.DELIVERY);
         }
         if (separateRows) {
             PostageThread muted = PostageThreads.mute();
@@ -181,7 +181,7 @@ public final class PostageDeliveries {
         }
         // last, so that the agent's record of this call is not part of the peak
         if (delivery && state.deliveryDepth == 1) {
-            PostagePeak.begins(PostagePeak.DELIVERY);
+            PostageMessages.begins(PostageMessages.DELIVERY);
         }
     }
 

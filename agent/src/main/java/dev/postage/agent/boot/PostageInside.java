@@ -45,7 +45,7 @@ public final class PostageInside {
             state.callsInside = true;
             state.outsideCounters = null;
             PostageMainLocals.keepReceiver(self);
-            PostagePeak.begins(PostagePeak.CALL);
+            PostageMessages.begins(PostageMessages.CALL);
         }
         setDepth(state, state.insideDepth + 1);
     }
@@ -57,7 +57,7 @@ public final class PostageInside {
         if (state.insideDepth > 0) {
             setDepth(state, state.insideDepth - 1);
             if (state.insideDepth == 0) {
-                PostagePeak.ends(PostagePeak.CALL);
+                PostageMessages.ends(PostageMessages.CALL);
             }
             if (state.insideDepth == 0 && messages > 0 && mayBeLastCall()) {
                 measureMemory();

@@ -2,7 +2,8 @@ package dev.postage.agent.boot;
 
 /**
  * Looks for the message loop of a program that has no delivery point, and takes two snapshots in it. The candidates are
- * the loops and methods of the class that has {@code main}, and an <em>iteration</em> is one pass through one of them.
+ * the loops and methods of the class that has {@code main} and the loops of the classes that it calls, and an
+ * <em>iteration</em> is one pass through one of them.
  *
  * <p>Inner loops, and those that prepare the input, get through their iterations sooner than the message loop. So the
  * candidate that is the last to reach the first mark wins. That is only a guess: whoever reads the snapshots must check
@@ -20,40 +21,56 @@ public final class PostageLoopFinder {
     private static long lastMark;
 
     private static int leader;
+    private static int known;
 
     private PostageLoopFinder() {}
 
-    /** Asks for snapshots after these iterations, counted from 1; to be called just before counting begins. */
-    public static void snapshotAfter(long first, long last) {
+    /**
+     * Asks for snapshots after these iterations, counted from 1; to be called just before counting begins.
+     *
+     * @param loop the only candidate, if an earlier run has found it; otherwise -1
+     */
+    public static void snapshotAfter(long first, long last, int loop) {
         firstMark = first;
         lastMark = last;
+        known = loop;
+    }
+
+    /** Called on entry to a method whose loop is only a candidate if one call makes all the passes. */
+    public static void restart(int candidate) {
+        ITERATIONS[candidate & (COUNTERS - 1)] = 0;
     }
 
     /** Called on entry to a candidate method, and before each jump back to the head of a candidate loop. */
     public static void iteration(int candidate) {
-        if (lastMark == 0) {
+        if (lastMark == 0 || (known >= 0 && candidate != known)) {
+            PostageMainLocals.expectLoopLocals(false);
             return;
         }
         long iteration = ++ITERATIONS[candidate & (COUNTERS - 1)];
         PostageMainLocals.expectLoopLocals(iteration >= lastMark && candidate == leader);
+        // the passes just beyond the planned ones show that a loop is too fast
+        if (iteration >= firstMark && iteration <= 2 * firstMark + 2) {
+            PostageMessages.passes(candidate, iteration);
+        }
         if (iteration == firstMark) {
             leader = candidate;
-            PostagePeak.changesLoop(iteration);
+            PostageMessages.changesLoop(iteration);
             mark(true, iteration);
             PostageTree.endWarmUp();
-            PostagePeak.begins(PostagePeak.ITERATION);
-        } else if (iteration > firstMark && candidate == leader) {
-            PostagePeak.ends(PostagePeak.ITERATION);
+            PostageMessages.begins(PostageMessages.ITERATION);
+        } else if (iteration > firstMark && iteration <= 2 * firstMark + 2 && candidate == leader) {
+            PostageMessages.ends(PostageMessages.ITERATION);
             if (iteration == lastMark) {
                 mark(false, iteration);
             }
-            PostagePeak.begins(PostagePeak.ITERATION);
+            PostageMessages.begins(PostageMessages.ITERATION);
         }
     }
 
     private static void mark(boolean first, long iteration) {
         // a snapshot in the middle of a message would count towards its peak
-        if (PostagePeak.isMeasuring()) {
+        if (PostageMessages.forbidsSnapshots) {
             return;
         }
         // the agent itself may be running a class of the JDK that has a main method

@@ -167,7 +167,13 @@ final class PostageSqlCalls {
         return outermost == 0
                 && operation != PostageSql.ADD_BATCH
                 && operation != PostageSql.CLEAR_BATCH
-                && PostageThreads.current().primaryCounters == null;
+                && isWatched();
+    }
+
+    /** Whether the thread is counted, or at least watched as one that takes its work from a queue. */
+    private static boolean isWatched() {
+        PostageThread state = PostageThreads.current();
+        return state.primaryCounters == null || state == state.primaryCounters.outsideCounters;
     }
 
     private void beginOutermost(Object receiver, PostageStatement statement) {

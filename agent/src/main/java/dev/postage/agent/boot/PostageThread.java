@@ -221,6 +221,12 @@ public final class PostageThread extends PostageLock {
     /** The next entry in the queue of ended threads. */
     PostageThread nextEnded;
 
+    /** Whether {@link PostageMessages} knows that the thread has ended. */
+    public volatile boolean leftMessages;
+
+    /** The next entry in its list of such threads. */
+    PostageThread nextLeft;
+
     /** Creates primary counters. */
     PostageThread(Thread thread, long[][] counts) {
         this.thread = thread;

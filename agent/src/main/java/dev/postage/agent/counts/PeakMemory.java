@@ -44,6 +44,19 @@ public record PeakMemory(String problem, long bytes, long error, long allocated,
         return new PeakMemory(problem, 0, 0, 0, List.of(), new Message(0, 0));
     }
 
+    /** The higher of two peaks, with an error that covers both, and the larger allocation. */
+    public PeakMemory max(PeakMemory other) {
+        PeakMemory higher = other.bytes > bytes ? other : this;
+        long bound = Math.max(bytes + error, other.bytes + other.error);
+        return new PeakMemory(
+                "", higher.bytes, bound - higher.bytes, Math.max(allocated, other.allocated), higher.lines, largest);
+    }
+
+    /** A copy that knows the largest of the other messages. */
+    public PeakMemory with(Message largestOther) {
+        return new PeakMemory(problem, bytes, error, allocated, lines, largestOther);
+    }
+
     public void write(Path file) throws IOException {
         try (DataOutputStream out = new DataOutputStream(new FileOutputStream(file.toFile()))) {
             out.writeUTF(problem);

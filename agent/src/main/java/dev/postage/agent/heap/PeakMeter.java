@@ -1,22 +1,25 @@
 package dev.postage.agent.heap;
 
-import dev.postage.agent.boot.PostagePeak;
+import dev.postage.agent.boot.PostageMessages;
+import dev.postage.agent.boot.PostageTasks;
+import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.counts.PeakMemory;
 import dev.postage.agent.library.ClassPrefixes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /**
- * Watches one message for its peak memory, and notes which of the other steady messages allocates most. The counts of
- * such a JVM are of no use. Thread-safe.
+ * Watches some messages for their peak memory, and notes which of the other steady messages allocates most. The counts
+ * of such a JVM are of no use. Thread-safe.
  */
-public final class PeakMeter extends PostagePeak {
+public final class PeakMeter extends PostageMessages {
     private final Path file;
     private final long warmUp;
     private final PeakMemory.Message wanted;
+    private final long[] further;
     private final ClassPrefixes own;
-
     private long messages;
 
     /** The thread of the message that is under way, or null. Messages that overlap it are passed over. */
@@ -26,22 +29,28 @@ public final class PeakMeter extends PostagePeak {
     private long bytesAtBegin;
     private PeakMemory.Message largest = new PeakMemory.Message(0, 0);
 
-    /** Null until the wanted message begins. */
+    /** Null unless a message is being watched. */
     private WatchedHeap heap;
+
+    /** The result of the watched messages that have ended; null before the first. */
+    private PeakMemory highest;
 
     private String problem = "";
 
     /**
      * @param warmUp how many messages come before the steady ones
-     * @param message the number of the message to watch, from 1
+     * @param first the number of the first message to watch, from 1
      * @param bytes an estimate of what it allocates
+     * @param further the numbers of the other messages to watch, from 1, in ascending order
      * @param own the classes whose lines are named
      */
-    public PeakMeter(Path file, long warmUp, long message, long bytes, ClassPrefixes own) {
+    public PeakMeter(Path file, long warmUp, long first, long bytes, long[] further, ClassPrefixes own) {
         this.file = file;
         this.warmUp = warmUp;
-        this.wanted = new PeakMemory.Message(message, bytes);
+        this.wanted = new PeakMemory.Message(first, bytes);
+        this.further = further.clone();
         this.own = own;
+        forbidSnapshots();
     }
 
     @Override
@@ -51,6 +60,7 @@ public final class PeakMeter extends PostagePeak {
         thread = null;
         largest = new PeakMemory.Message(0, 0);
         heap = null;
+        highest = null;
     }
 
     @Override
@@ -58,10 +68,12 @@ public final class PeakMeter extends PostagePeak {
         if (++messages <= warmUp || thread != null) {
             return;
         }
+        endWatch();
         thread = Thread.currentThread();
         number = messages;
         bytesAtBegin = PostageThreads.allocatedBytes();
-        if (number >= wanted.number() && heap == null && problem.isEmpty()) {
+        boolean due = (number >= wanted.number() && highest == null) || Arrays.binarySearch(further, number) >= 0;
+        if (due && problem.isEmpty()) {
             try {
                 heap = new WatchedHeap(wanted.bytes(), own);
                 watching = true;
@@ -96,15 +108,35 @@ public final class PeakMeter extends PostagePeak {
             return;
         }
         thread = null;
+        if (!watching && PostageThreads.allocatedBytes() - bytesAtBegin > largest.bytes()) {
+            largest = new PeakMemory.Message(number, PostageThreads.allocatedBytes() - bytesAtBegin);
+        }
+        // a message whose tasks go on is watched until the next one begins
+        if (watching && !hasTasks()) {
+            endWatch();
+        }
+    }
+
+    private static boolean hasTasks() {
+        boolean found = PostageTasks.pending() > 0;
+        if (PostageTasks.followedAny) {
+            for (PostageThread state : threads()) {
+                found |= state.taskDepth > 0;
+            }
+        }
+        return found;
+    }
+
+    private void endWatch() {
         if (watching) {
             watching = false;
             try {
                 heap.end();
+                highest = highest == null ? heap.result() : highest.max(heap.result());
+                heap = null;
             } catch (UnsupportedOperationException e) {
                 fail(e);
             }
-        } else if (PostageThreads.allocatedBytes() - bytesAtBegin > largest.bytes()) {
-            largest = new PeakMemory.Message(number, PostageThreads.allocatedBytes() - bytesAtBegin);
         }
     }
 
@@ -115,10 +147,13 @@ public final class PeakMeter extends PostagePeak {
 
     /** Writes the result, when the JVM exits. */
     public synchronized void write() throws IOException {
-        if (problem.isEmpty() && (heap == null || watching)) {
-            problem = PeakMemory.NO_MESSAGE;
+        if (thread == null) {
+            endWatch();
         }
         watching = false;
-        (problem.isEmpty() ? heap.result(largest) : PeakMemory.failed(problem)).write(file);
+        if (problem.isEmpty() && highest == null) {
+            problem = PeakMemory.NO_MESSAGE;
+        }
+        (problem.isEmpty() ? highest.with(largest) : PeakMemory.failed(problem)).write(file);
     }
 }

@@ -108,7 +108,7 @@ final class WatchedHeap {
     }
 
     /** The result after {@link #end}. */
-    PeakMemory result(PeakMemory.Message largest) {
+    PeakMemory result() {
         List<PeakMemory.Line> found = new ArrayList<>();
         for (Map.Entry<StackTraceElement, Long> line : lines.entrySet()) {
             StackTraceElement frame = line.getKey();
@@ -119,6 +119,7 @@ final class WatchedHeap {
                     frame.getLineNumber(),
                     line.getValue()));
         }
-        return new PeakMemory("", peak, Math.max(0, highestBound - peak), allocated, found, largest);
+        return new PeakMemory(
+                "", peak, Math.max(0, highestBound - peak), allocated, found, new PeakMemory.Message(0, 0));
     }
 }

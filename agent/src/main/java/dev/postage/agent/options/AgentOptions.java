@@ -61,7 +61,7 @@ import java.util.regex.Pattern;
  * @param scaffolding the absolute paths of the folders and jars of other modules that only the tests depend on
  * @param unmetered after how many calls a test that has run no changed file continues without totalling its methods
  * @param progress the file that names the running test; empty if nobody will read it
- * @param peak present if the peak memory of a message is measured
+ * @param messages what is measured of single messages
  */
 public record AgentOptions(
         Path out,
@@ -104,7 +104,7 @@ public record AgentOptions(
         List<String> scaffolding,
         long unmetered,
         Optional<Path> progress,
-        Optional<PeakOptions> peak) {
+        MessageOptions messages) {
 
     /**
      * Reads the text after {@code -javaagent:jar=}.

@@ -24,7 +24,7 @@ final class OptionParser {
             "valid keys are out (required), delivery, test, apart, requests, own, snapshots, inside, "
                     + "expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, "
                     + "scaffolding, warmup, iterations, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
-                    + "unmetered, progress, peak, contacts, isolated and hold";
+                    + "unmetered, progress, messages, only, loop, loops, peak, contacts, isolated and hold";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -63,6 +63,10 @@ final class OptionParser {
     private long unmetered = Long.MAX_VALUE;
     private Optional<Path> progress = Optional.empty();
     private String peak = "";
+    private Optional<Path> messageLog = Optional.empty();
+    private List<Long> only = List.of();
+    private int loop = -1;
+    private final List<String> loopClasses = new ArrayList<>();
     private String requests = "";
     private long snapshotSeconds = LiveSnapshots.AUTOMATIC;
     private Optional<Path> startupJar = Optional.empty();
@@ -131,6 +135,11 @@ final class OptionParser {
             case "unmetered" -> unmetered = OptionValues.number(key, value);
             case "progress" -> progress = Optional.of(OptionValues.path(key, CountsFileLock.unusedName(value)));
             case "peak" -> peak = value;
+            case "messages" -> messageLog = Optional.of(OptionValues.path(key, value));
+            case "only" -> only = MessageOptions.numbers(key, value);
+            // numbers of options start at 1
+            case "loop" -> loop = (int) OptionValues.number(key, value) - 1;
+            case "loops" -> loopClasses.add(value);
             case "hold" -> held = OptionValues.choice(key, value, "on", "off");
             case "unit" -> unit = Optional.of(OptionValues.unit(value));
             case "woven" -> cacheFile = Optional.of(OptionValues.path(key, value));
@@ -215,7 +224,12 @@ final class OptionParser {
                 List.copyOf(scaffolding),
                 unmetered,
                 progress,
-                peak.isEmpty() ? Optional.empty() : Optional.of(PeakOptions.parse(peak, own)));
+                new MessageOptions(
+                        messageLog,
+                        only,
+                        loop,
+                        List.copyOf(loopClasses),
+                        peak.isEmpty() ? Optional.empty() : Optional.of(PeakOptions.parse(peak, own))));
     }
 
     private void setMethods(String key, String value) {

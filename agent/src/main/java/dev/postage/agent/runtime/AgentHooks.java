@@ -1,6 +1,7 @@
 package dev.postage.agent.runtime;
 
 import dev.postage.agent.boot.PostageHooks;
+import dev.postage.agent.boot.PostageMessages;
 import dev.postage.agent.boot.PostageSuspendCall;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageWaits;
@@ -328,6 +329,7 @@ public final class AgentHooks extends PostageHooks {
             state.ownMeter.ended = true;
         }
         try {
+            PostageMessages.threadEnds(state);
             recorder.ends(state);
         } finally {
             if (state.thread == main) {

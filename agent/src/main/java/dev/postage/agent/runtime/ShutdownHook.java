@@ -6,7 +6,6 @@ import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.cache.InstrumentedClassCache;
 import dev.postage.agent.cache.StartupJarWriter;
 import dev.postage.agent.collect.ExitWriter;
-import dev.postage.agent.heap.PeakMeter;
 import dev.postage.agent.library.LibraryCheck;
 import java.io.IOException;
 import java.util.Optional;
@@ -17,7 +16,7 @@ public record ShutdownHook(
         InstrumentedClassCache cache,
         Optional<StartupJarWriter> startup,
         LibraryCheck libraries,
-        Optional<PeakMeter> peak)
+        MessageMeter messages)
         implements Runnable {
 
     @Override
@@ -26,6 +25,7 @@ public record ShutdownHook(
         PostageContacts.end();
         writePeak();
         counts.run();
+        writeLog();
         PostageThread state = PostageThreads.mute();
         try {
             for (String warning : libraries.warnings()) {
@@ -45,11 +45,20 @@ public record ShutdownHook(
     private void writePeak() {
         PostageThread state = PostageThreads.mute();
         try {
-            if (peak.isPresent()) {
-                peak.get().write();
-            }
+            messages.writePeak();
         } catch (IOException e) {
             System.err.println("postage agent: the peak memory could not be written: " + e.getMessage());
+        } finally {
+            PostageThreads.unmute(state);
+        }
+    }
+
+    private void writeLog() {
+        PostageThread state = PostageThreads.mute();
+        try {
+            messages.writeLog();
+        } catch (IOException | OutOfMemoryError e) {
+            System.err.println("postage agent, note: the costs of single messages could not be written: " + e);
         } finally {
             PostageThreads.unmute(state);
         }

@@ -35,6 +35,11 @@ public final class SiteRegistry {
         return entries.get(number);
     }
 
+    /** How many classes have been numbered. */
+    public synchronized int size() {
+        return entries.size();
+    }
+
     /** All classes numbered so far, in the order of their numbers; a copy. */
     public synchronized List<Entry> entries() {
         return new ArrayList<>(entries);

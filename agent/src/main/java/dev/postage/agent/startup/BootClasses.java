@@ -71,7 +71,7 @@ public final class BootClasses {
         lazy("PostageDirectMemory"),
         lazy("PostageAgentOverhead"),
         lazy("PostageDeliveries"),
-        early("PostagePeak"),
+        early("PostageMessages"),
         early("PostageLoopFinder"),
         early("PostageInvocations"),
         early("PostageLongTests"),
@@ -166,7 +166,7 @@ public final class BootClasses {
     }
 
     /** Opens a package of the module of {@code any} to the agent. */
-    static void open(Instrumentation instrumentation, Class<?> any, String packageName) {
+    public static void open(Instrumentation instrumentation, Class<?> any, String packageName) {
         instrumentation.redefineModule(
                 any.getModule(),
                 Set.of(),

@@ -28,6 +28,7 @@ class AgentJarIT {
                 .isNotEmpty()
                 .allMatch(name -> name.startsWith("dev/postage/agent/")
                         || name.startsWith("dev/postage/jmh/")
+                        || name.startsWith("dev/postage/replay/")
                         || name.startsWith("dev/postage/timing/")
                         || name.startsWith("java/lang/Postage")
                         || name.startsWith("META-INF/"));

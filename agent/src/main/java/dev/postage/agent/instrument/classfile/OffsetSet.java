@@ -28,4 +28,12 @@ public final class OffsetSet {
     public boolean isEmpty() {
         return bits.length == 0;
     }
+
+    public int size() {
+        int size = 0;
+        for (long word : bits) {
+            size += Long.bitCount(word);
+        }
+        return size;
+    }
 }

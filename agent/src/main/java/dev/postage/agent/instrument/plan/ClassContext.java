@@ -146,6 +146,11 @@ public final class ClassContext {
         return hasMain;
     }
 
+    /** Whether one of its loops may be the program's message loop. */
+    public boolean mayHaveMessageLoop() {
+        return hasMain || deliveries.mayHaveMessageLoop(className);
+    }
+
     /**
      * Numbers a method or loop whose iterations are counted. The numbers depend on the class alone, so that it can be
      * cached.

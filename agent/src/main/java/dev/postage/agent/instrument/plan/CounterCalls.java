@@ -17,6 +17,7 @@ public final class CounterCalls {
     public static final String PATHS = "dev/postage/agent/boot/PostagePaths";
     private static final String DELIVERIES = "dev/postage/agent/boot/PostageDeliveries";
     private static final String INSIDE = "dev/postage/agent/boot/PostageInside";
+    private static final String MESSAGES = "dev/postage/agent/boot/PostageMessages";
 
     /**
      * A placeholder for the class number, replaced when the class is registered. This makes instrumented classes
@@ -250,6 +251,14 @@ public final class CounterCalls {
     /** Stack: unchanged; a method named by the option {@code inside} is left. */
     public static void insideEnds(MethodVisitor mv) {
         mv.visitMethodInsn(Opcodes.INVOKESTATIC, INSIDE, "ends", "()V", false);
+    }
+
+    /** Stack: unchanged; reports the first argument of a handler, if that is an object. */
+    static void handlerArgument(MethodVisitor mv, int access, String descriptor) {
+        if (descriptor.charAt(1) == 'L') {
+            mv.visitVarInsn(Opcodes.ALOAD, (access & Opcodes.ACC_STATIC) == 0 ? 1 : 0); // argument
+            call(mv, MESSAGES, "argument", "(Ljava/lang/Object;)V"); // (empty)
+        }
     }
 
     /** Stack: unchanged. Stops counting; {@code muting} is {@link #COUNTERS} or {@link #FOR_AGENT}. */

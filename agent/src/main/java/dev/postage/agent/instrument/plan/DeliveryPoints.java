@@ -7,8 +7,10 @@ import dev.postage.agent.library.handler.OwnCode;
 import dev.postage.agent.library.handler.WatchedCode;
 import dev.postage.agent.library.request.Hooks;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.Opcodes;
 
@@ -23,6 +25,7 @@ public final class DeliveryPoints {
     private volatile List<DeliveryPoint> deliveryPoints;
     private volatile List<DeliveryPoint> inside;
     private volatile List<String> replacedClasses = List.of();
+    private volatile Set<String> loopClasses = Set.of();
     private final TestMethods tests;
     private final Optional<Hooks> hooks;
     private final Optional<OwnCode> own;
@@ -69,6 +72,19 @@ public final class DeliveryPoints {
         return replacedClasses;
     }
 
+    /** Names the classes without {@code main} whose loops may be the message loop, before any is instrumented. */
+    public void lookForLoopsIn(List<String> binaryNames) {
+        Set<String> names = new HashSet<>();
+        for (String name : binaryNames) {
+            names.add(name.replace('.', '/'));
+        }
+        loopClasses = names;
+    }
+
+    boolean mayHaveMessageLoop(String className) {
+        return loopClasses.contains(className);
+    }
+
     /** The named methods that may be in this class, as text for its cache key; empty for most classes. */
     public String namedIn(ClassReader type) {
         boolean hooked = hooksIn(type.getClassName(), type.getSuperName()).length > 0;
@@ -76,7 +92,8 @@ public final class DeliveryPoints {
                 .concat(namedIn(inside, type, " inside "))
                 .concat(hooked ? hookKey() : "")
                 .concat(mayHaveHandlers(type.getClassName()) ? " handlers" : "")
-                .concat(watched.contains(type.getClassName()) ? " inner handlers" : "");
+                .concat(watched.contains(type.getClassName()) ? " inner handlers" : "")
+                .concat(mayHaveMessageLoop(type.getClassName()) ? " loops" : "");
     }
 
     WatchedCode watched() {

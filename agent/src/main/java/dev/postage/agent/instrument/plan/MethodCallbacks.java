@@ -124,6 +124,9 @@ public final class MethodCallbacks {
         }
 
         deliveryBegins(mv);
+        if ((delivery || inside) && !context.findsTests()) {
+            CounterCalls.handlerArgument(mv, access, descriptor);
+        }
         if (innerHandler >= 0) {
             HandlerCalls.dispatched(mv, plan, innerHandler);
         }

@@ -11,7 +11,8 @@ import net.bytebuddy.jar.asm.Opcodes;
 
 /**
  * Reports to {@code PostageLoopFinder} each call of a method, and each iteration of its loops that contain a call. Any
- * of these may turn out to be the program's message loop.
+ * of these may turn out to be the program's message loop. In a class without {@code main}, only a loop that
+ * makes all its passes in one call can.
  */
 public final class IterationVisitor extends MethodVisitor {
     private static final String LOOP_FINDER = "dev/postage/agent/boot/PostageLoopFinder";
@@ -23,6 +24,11 @@ public final class IterationVisitor extends MethodVisitor {
     /** The numbers of the loops whose heads have been visited, by offset. */
     private final OffsetIntMap loops = new OffsetIntMap();
 
+    /** The numbers of all the method's loops. */
+    private int[] candidates = {};
+
+    private int visitedLoops;
+
     private IterationVisitor(MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, ClassContext context) {
         super(Opcodes.ASM9, counting);
         this.uncounted = uncounted;
@@ -31,7 +37,7 @@ public final class IterationVisitor extends MethodVisitor {
     }
 
     /**
-     * Wraps {@code counting} if the class has a {@code main} method. Buffered counting is only used in the JVMs that
+     * Wraps {@code counting} if the class may have the message loop. Buffered counting is only used in the JVMs that
      * users start, which need no iterations, so it is never wrapped.
      *
      * @param uncounted the visitor that {@code counting} writes to
@@ -42,20 +48,30 @@ public final class IterationVisitor extends MethodVisitor {
     }
 
     static boolean appliesTo(MethodPlan plan, ClassContext context) {
-        return context.hasMain() && !plan.buffered();
+        return context.mayHaveMessageLoop() && !plan.buffered();
     }
 
     @Override
     public void visitCode() {
         super.visitCode();
-        report(context.nextLoopCandidate());
+        if (context.hasMain()) {
+            report(context.nextLoopCandidate());
+        }
+        candidates = new int[plan.facts().callingLoops.size()];
+        for (int i = 0; i < candidates.length; i++) {
+            candidates[i] = context.nextLoopCandidate();
+            if (!context.hasMain()) {
+                CounterCalls.push(uncounted, candidates[i]);
+                CounterCalls.call(uncounted, LOOP_FINDER, "restart", "(I)V");
+            }
+        }
     }
 
     @Override
     public void visitLabel(Label label) {
         int offset = OffsetReader.offsetOf(label);
-        if (plan.facts().callingLoops.contains(offset)) {
-            loops.put(offset, context.nextLoopCandidate());
+        if (plan.facts().callingLoops.contains(offset) && !loops.has(offset)) {
+            loops.put(offset, candidates[visitedLoops++]);
         }
         super.visitLabel(label);
     }

@@ -9,20 +9,13 @@ import dev.postage.codec.json.JsonInteger;
 import dev.postage.codec.json.JsonObject;
 import dev.postage.codec.json.JsonString;
 import dev.postage.codec.json.JsonValue;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** What one side of a connection has sent, as JSON: protocol headers, frames, and the messages in those. */
 final class CaptureJson {
-    /** The letters AMQP, which no frame can begin with, because they would make it a gigabyte long. */
-    private static final int MAGIC = 0x414d5150;
-
-    private static final int HEADER_LENGTH = 8;
-
     /** By the four octets after the letters. */
     private static final Map<Integer, String> PROTOCOLS = Map.of(
             0x00010000, "AMQP 1.0",
@@ -37,8 +30,7 @@ final class CaptureJson {
     private final List<JsonValue> unreadable = new ArrayList<>();
     private final ValueJson values = new ValueJson(unreadable);
 
-    /** The parts of unfinished messages, whose links may interleave their transfers. */
-    private final Map<Frame.Link, ByteArrayOutputStream> unfinished = new HashMap<>();
+    private final Capture messages = new Capture();
 
     private CaptureJson(byte[] octets, boolean withBody) {
         this.in = new Octets(octets);
@@ -49,12 +41,12 @@ final class CaptureJson {
     static boolean isCapture(byte[] octets) throws CodecException {
         Octets in = new Octets(octets);
         if (!Frame.begins(octets)) {
-            return isHeader(in, 0);
+            return Capture.isHeader(in, 0);
         }
         Frame frame = Frame.at(in, 0);
         Frame first = frame;
         while (!frame.isHeartbeat() && frame.performative() == Performative.TRANSFER && frame.continues(first)) {
-            if (in.length() - frame.end() < HEADER_LENGTH) {
+            if (in.length() - frame.end() < Capture.HEADER_LENGTH) {
                 return false;
             }
             if (!frame.isSet("more")) {
@@ -65,17 +57,13 @@ final class CaptureJson {
         return true;
     }
 
-    private static boolean isHeader(Octets in, int at) {
-        return in.length() - at >= HEADER_LENGTH && in.i32(at) == MAGIC;
-    }
-
     /** Everything up to the first damage, which is noted, because a capture often ends within a frame. */
     static JsonObject of(byte[] octets, boolean withBody) {
         CaptureJson capture = new CaptureJson(octets, withBody);
         try {
             int at = 0;
             while (at < octets.length) {
-                at = isHeader(capture.in, at) ? capture.header(at) : capture.frame(Frame.at(capture.in, at));
+                at = Capture.isHeader(capture.in, at) ? capture.header(at) : capture.frame(Frame.at(capture.in, at));
             }
         } catch (CodecException e) {
             capture.values.note(e);
@@ -96,7 +84,7 @@ final class CaptureJson {
         members.put("protocol", new JsonString(protocol));
         frames.add(new JsonObject(members));
 
-        int end = at + HEADER_LENGTH;
+        int end = at + Capture.HEADER_LENGTH;
         boolean hasFrames = id == 0x00010000 || id == 0x03010000;
         if (end < in.length() && !hasFrames) {
             throw new CodecException(end, "unencrypted frames of AMQP 1.0", "another protocol");
@@ -110,12 +98,8 @@ final class CaptureJson {
         members.put("channel", JsonInteger.of(frame.channel()));
         if (!frame.isHeartbeat()) {
             members.put("fields", fields(frame));
-            if (frame.performative() == Performative.TRANSFER) {
-                transfer(frame, members);
-            } else if (frame.performative() == Performative.ATTACH) {
-                // a link that has ended in the middle of a message may have had this handle
-                unfinished.remove(frame.link());
-            }
+            // the last transfer of a message gets the whole of it, with offsets that count from its start
+            messages.add(frame).ifPresent(octets -> members.put("message", message(octets)));
         }
         frames.add(new JsonObject(members));
         return frame.end();
@@ -145,17 +129,6 @@ final class CaptureJson {
             }
         }
         return new JsonObject(fields);
-    }
-
-    /** The last transfer of a message gets the whole of it, with offsets that count from its start. */
-    private void transfer(Frame frame, Map<String, JsonValue> members) throws CodecException {
-        Frame.Link link = frame.link();
-        unfinished.computeIfAbsent(link, first -> new ByteArrayOutputStream()).writeBytes(frame.payload());
-        if (frame.isSet("aborted")) {
-            unfinished.remove(link);
-        } else if (!frame.isSet("more")) {
-            members.put("message", message(unfinished.remove(link).toByteArray()));
-        }
     }
 
     private JsonObject message(byte[] octets) {
