@@ -22,8 +22,9 @@ class JarContentIT {
         assertThat(names(PostageJar.BUILT))
                 .filteredOn(name -> !name.startsWith(INSIDE))
                 .isNotEmpty()
-                .allMatch(name -> name.matches("dev/postage/(agent|jmh|timing|start)/.*|java/lang/Postage\\w+\\.class"
-                        + "|META-INF/(MANIFEST\\.MF|LICENSE|NOTICE|licenses/ASM|jpms\\.args)"));
+                .allMatch(name ->
+                        name.matches("dev/postage/(agent|jmh|replay|timing|start)/.*|java/lang/Postage\\w+\\.class"
+                                + "|META-INF/(MANIFEST\\.MF|LICENSE|NOTICE|licenses/ASM|jpms\\.args)"));
     }
 
     @Test

@@ -57,7 +57,10 @@ public abstract class CheckTask extends PostageTask {
     @Override
     void run(ScenarioCommands scenarios) throws PostageException {
         scenarios
-                .check(getResults().get().getAsFile().toPath(), "gradle " + PostagePlugin.SAVE_BASELINE)
+                .check(
+                        getResults().get().getAsFile().toPath(),
+                        "gradle " + PostagePlugin.SAVE_BASELINE,
+                        "gradle " + PostagePlugin.ACCEPT)
                 .require();
     }
 

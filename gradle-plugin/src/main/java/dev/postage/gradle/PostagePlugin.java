@@ -22,6 +22,7 @@ import org.gradle.util.GradleVersion;
 /** Adds the tasks for {@code postage.yaml} and for the test suite to a project, and prepares its test tasks for {@code @MessageCost}. */
 public final class PostagePlugin implements Plugin<Project> {
     static final String SAVE_BASELINE = "postageSaveBaseline";
+    static final String ACCEPT = "postageAccept";
 
     /** Called by Gradle. */
     public PostagePlugin() {}
@@ -53,6 +54,10 @@ public final class PostagePlugin implements Plugin<Project> {
                 SAVE_BASELINE,
                 SaveBaselineTask.class,
                 task -> task.setDescription("Saves what the scenarios of postage.yaml cost as the baseline."));
+        tasks.register(
+                ACCEPT,
+                AcceptTask.class,
+                task -> task.setDescription("Records the growth that fails postageCheck as intended."));
     }
 
     /** Each project announces its own task, because an isolated project cannot see the tasks of others. */
@@ -99,7 +104,7 @@ public final class PostagePlugin implements Plugin<Project> {
 
     private static void configureCheck(CheckTask task) {
         task.getResults().convention(results(task));
-        task.mustRunAfter(SAVE_BASELINE);
+        task.mustRunAfter(SAVE_BASELINE, ACCEPT);
         task.getOutputs().upToDateWhen(self -> ((CheckTask) self).canReuseResult());
         ReportedResults.attach(task, task.getResults(), report(task));
     }

@@ -10,6 +10,7 @@ enum CostMode {
     CHECK,
     SKIP,
     RECORD,
+    ACCEPT,
     SAVE_BASELINE,
     COMPARE,
     PROVE;
@@ -26,7 +27,7 @@ enum CostMode {
                                 ? ""
                                 : mode.name().toLowerCase(Locale.ROOT).replace('_', '-')))
                 .findFirst()
-                .orElseThrow(() -> new ExtensionConfigurationException(
-                        "-Dpostage.cost=" + value + " is unknown. Use save-baseline, record, skip, compare or prove."));
+                .orElseThrow(() -> new ExtensionConfigurationException("-Dpostage.cost=" + value
+                        + " is unknown. Use accept, save-baseline, record, skip, compare or prove."));
     }
 }

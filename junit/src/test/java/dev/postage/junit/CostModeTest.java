@@ -16,6 +16,6 @@ class CostModeTest {
     @Test
     void anUnknownValueGetsTheListOfValidOnes() {
         assertThatThrownBy(() -> CostMode.of("renew"))
-                .hasMessageStartingWith("-Dpostage.cost=renew is unknown. Use save-baseline, ");
+                .hasMessageStartingWith("-Dpostage.cost=renew is unknown. Use accept, save-baseline, ");
     }
 }

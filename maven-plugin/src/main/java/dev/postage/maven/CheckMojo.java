@@ -30,7 +30,7 @@ public final class CheckMojo extends ScenarioMojo {
 
     @Override
     void run(ScenarioCommands scenarios) throws PostageException {
-        CommandResult outcome = scenarios.check(results(project()), "mvn postage:save-baseline");
+        CommandResult outcome = scenarios.check(results(project()), "mvn postage:save-baseline", "mvn postage:accept");
         Optional<Path> page = new ReactorReport(this).update(file -> !file.endsWith(SuiteCommands.RESULT));
         outcome.require(ReactorReport.details(page));
         if (page.isEmpty()) {

@@ -1,15 +1,13 @@
 package dev.postage.plugin;
 
-import java.util.Optional;
-
 /**
  * How a {@code postage} command ended.
  *
  * @param exitCode the exit code of its process
  * @param subject what its limits apply to: {@code message} or {@code test}
- * @param saveCommand what the user types to save the baseline that was checked; empty if there was none
+ * @param advice a sentence and a space that follow a broken limit; may be empty
  */
-public record CommandResult(int exitCode, String subject, Optional<String> saveCommand) {
+public record CommandResult(int exitCode, String subject, String advice) {
     /** The outcome when there was nothing to measure. */
     public static final CommandResult PASSED = new CommandResult(0);
 
@@ -18,11 +16,15 @@ public record CommandResult(int exitCode, String subject, Optional<String> saveC
     private static final int IMPROVED = 5;
 
     CommandResult(int exitCode) {
-        this(exitCode, "message", Optional.empty());
+        this(exitCode, "message", "");
     }
 
     CommandResult savedWith(String command) {
-        return new CommandResult(exitCode, subject, Optional.of(command));
+        return advising("To save the baseline again, run '" + command + "'. ");
+    }
+
+    CommandResult advising(String sentence) {
+        return new CommandResult(exitCode, subject, sentence);
     }
 
     /**
@@ -32,9 +34,7 @@ public record CommandResult(int exitCode, String subject, Optional<String> saveC
      * @throws PostageException if a limit is broken or could not be checked, or if the command failed
      */
     public void require(String details) throws PostageException {
-        String advice = saveCommand
-                .map(command -> "To save the baseline again, run '" + command + "'. ")
-                .orElse("");
+
         switch (exitCode) {
             case 0, IMPROVED -> {}
             case LIMIT_BROKEN ->

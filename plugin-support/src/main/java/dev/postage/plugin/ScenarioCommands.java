@@ -28,8 +28,9 @@ public record ScenarioCommands(
      *
      * @param results the folder that receives {@code scenarios.json}
      * @param saveCommand what the user types to save a baseline
+     * @param acceptCommand what the user types to accept a cost
      */
-    public CommandResult check(Path results, String saveCommand) throws PostageException {
+    public CommandResult check(Path results, String saveCommand, String acceptCommand) throws PostageException {
         if (!options.hasScenarios()) {
             if (options.usesBaseline()) {
                 warn("No baseline is checked, because this module has no postage.yaml."
@@ -44,7 +45,7 @@ public record ScenarioCommands(
             warn("No baseline found, so growth is not checked. Save one with " + saveCommand);
         }
         CommandResult result = measure("check", arguments, PostageCommand.NO_JOB_SUMMARY);
-        return options.usesBaseline() ? result.savedWith(saveCommand) : result;
+        return options.usesBaseline() ? result.advising("If that is intended, run '" + acceptCommand + "'. ") : result;
     }
 
     /** Measures the scenarios and saves their costs. A broken limit is only a warning, provided the baseline was saved. */
@@ -65,6 +66,19 @@ public record ScenarioCommands(
         } else {
             outcome.require();
         }
+    }
+
+    /** Measures the scenarios, and records the causes of broken limits on growth as intended. */
+    public void accept() throws PostageException {
+        if (!options.hasScenarios()) {
+            command.log()
+                    .info()
+                    .accept(
+                            "No postage.yaml found. To accept the costs of @MessageCost tests, run them with -Dpostage.cost=accept");
+            return;
+        }
+        measure("check", List.of("--accept", "--baseline", options.baselineName()), Map.of())
+                .require();
     }
 
     /**

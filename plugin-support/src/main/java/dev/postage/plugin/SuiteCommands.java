@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * What a plugin can do with the counts of one project's tests. Each method throws {@link PostageException} if the command cannot
@@ -53,6 +52,6 @@ public record SuiteCommands(PostageCommand command, SuiteOptions options, List<C
         all.addAll(extra);
         all.addAll(arguments);
         counts.forEach(folder -> all.add(folder.path().toString()));
-        return new CommandResult(command.run(all, overrides).exitCode(), "test", Optional.empty());
+        return new CommandResult(command.run(all, overrides).exitCode(), "test", "");
     }
 }

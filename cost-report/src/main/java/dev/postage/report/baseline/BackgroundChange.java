@@ -14,7 +14,7 @@ import dev.postage.report.cost.Metric;
 public record BackgroundChange(Recorded before, Recorded now, Measure measure) {
     /** Whether a report has to mention growth. That takes less evidence than a failure or a change to the baseline. */
     public boolean isNotable() {
-        if (measure.id().equals(BackgroundCost.BYTES)) {
+        if (!measure.id().equals(BackgroundCost.METRIC)) {
             // smaller growth shows in the instructions
             long noise = Noise.over(now.figures().messages(), measure.id());
             return isCertain() || (dwarfsEarlierCost() && median(now) > noise);

@@ -49,6 +49,13 @@ public record BaselineFile(String name, boolean exists, SortedMap<String, Record
         return new BaselineFile(name, exists, all);
     }
 
+    /** The same baseline, in which a program may not allocate a single object more. */
+    public BaselineFile strict() {
+        TreeMap<String, Recorded> all = new TreeMap<>(scenarios);
+        all.replaceAll((_, entry) -> entry.strict());
+        return new BaselineFile(name, exists, all);
+    }
+
     /** Whether it has scenarios, and all of them were measured without a compiler. */
     public boolean wasInterpreted() {
         return !scenarios.isEmpty()

@@ -16,7 +16,7 @@ public final class BaselineFormatException extends IOException {
         this.line = line;
     }
 
-    BaselineFormatException(String file, SyntaxException cause) {
+    public BaselineFormatException(String file, SyntaxException cause) {
         this(file, cause.line(), cause.getMessage());
         initCause(cause);
     }

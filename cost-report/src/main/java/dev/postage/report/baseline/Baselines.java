@@ -63,9 +63,7 @@ public final class Baselines {
      * @throws IllegalArgumentException if the baseline's name is {@linkplain #isName invalid}
      */
     public Path treeFile(String name, String scenario) {
-        String plain = plain(scenario);
-        return treeFileOf(
-                name, plain.equals(scenario) ? plain : plain + "-" + Integer.toHexString(scenario.hashCode()));
+        return treeFileOf(name, fileName(scenario));
     }
 
     /**
@@ -96,6 +94,21 @@ public final class Baselines {
         return scenario.replaceAll("[^A-Za-z0-9._-]", "_");
     }
 
+    /** The part of a file's name that stands for a scenario. */
+    public static String fileName(String scenario) {
+        String plain = plain(scenario);
+        return plain.equals(scenario) ? plain : plain + "-" + Integer.toHexString(scenario.hashCode());
+    }
+
+    /**
+     * The folder for the files that go with the baseline of this name: its single messages and accepted costs.
+     *
+     * @throws IllegalArgumentException if the name is {@linkplain #isName invalid}
+     */
+    public Path folderOf(String name) {
+        return folder.resolve(file(name).getFileName().toString().replaceFirst("txt$", "d"));
+    }
+
     /**
      * Reads a baseline. A missing file is not an error; see {@link BaselineFile#exists}.
      *
@@ -106,7 +119,8 @@ public final class Baselines {
     public BaselineFile read(String name) throws IOException {
         Path file = file(name);
         try {
-            return new BaselineFile(name, true, new DetailFiles(folder).complete(name, BaselineReader.read(file)));
+            SortedMap<String, Recorded> entries = new MessageFiles(folderOf(name)).complete(BaselineReader.read(file));
+            return new BaselineFile(name, true, new DetailFiles(folder).complete(name, entries));
         } catch (NoSuchFileException _) {
             return BaselineFile.missing(name);
         }
@@ -194,11 +208,13 @@ public final class Baselines {
     public Path write(BaselineFile baseline) throws IOException {
         Path file = file(baseline.name());
         Files.createDirectories(folder);
-        SortedMap<String, Recorded> stored = BaselineReader.readOrEmpty(file);
+        MessageFiles messages = new MessageFiles(folderOf(baseline.name()));
+        SortedMap<String, Recorded> stored = messages.complete(BaselineReader.readOrEmpty(file));
         SortedMap<String, Recorded> entries = new TreeMap<>(baseline.scenarios());
         // an untouched entry may list every method, and summarising it would lose what it holds
         entries.replaceAll((scenario, entry) -> entry.equals(stored.get(scenario)) ? entry : PackageSummary.of(entry));
         OutputFile.write(file, LeadingComments.of(file) + BaselineWriter.text(entries));
+        messages.write(entries, stored);
         new DetailFiles(folder).write(baseline.name(), baseline.scenarios());
         return file;
     }

@@ -3,6 +3,7 @@ package dev.postage.report.baseline;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.MessageCosts;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
@@ -29,7 +30,9 @@ final class EntryFactory {
                 cost.methods(),
                 cost.breakdown().types(),
                 TimeEstimate.pricesId(),
-                cost.lines().recorded());
+                cost.lines().recorded(),
+                cost.messages().map(MessageCosts::kept),
+                Map.of());
         Spread spread = varies ? spreadOfRepeats(cost) : spreadOfJvms(cost);
         List<DefaultLimit> limits = DefaultProfiles.limits(metadata, cost.metrics(), cost.spread());
         return new Recorded(cost.figures(), spread, cost.scaling(), breakdown, scope, limits);

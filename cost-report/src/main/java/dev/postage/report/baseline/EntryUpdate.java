@@ -84,8 +84,13 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 && earlier.breakdown().prices().equals(now.breakdown().prices())
                 && earlier.summarizes(now);
         RecordedBreakdown detailed = sameMethods ? now.breakdown() : earlier.breakdown();
+        // the same total may be spread over the messages in another way, but counts that vary always are
+        boolean keepsMessages = !isExact(now) && earlier.breakdown().messages().isPresent();
         return detailed.withLines(
-                sameLines() ? earlier.breakdown().lines() : now.breakdown().lines());
+                        sameLines()
+                                ? earlier.breakdown().lines()
+                                : now.breakdown().lines())
+                .withMessages((keepsMessages ? earlier : now).breakdown().messages());
     }
 
     /**

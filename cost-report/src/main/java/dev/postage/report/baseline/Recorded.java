@@ -3,6 +3,7 @@ package dev.postage.report.baseline;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
@@ -14,6 +15,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Items;
+import dev.postage.report.runs.MessageCounts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.OwnCode;
@@ -24,6 +26,7 @@ import dev.postage.report.runs.Tally;
 import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.runs.UncountedReach;
 import dev.postage.report.runs.time.Work;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -227,6 +230,32 @@ public record Recorded(
         Figures shifted = new Figures(
                 figures.messages(), figures.steady().plus(offset), figures.cold(), figures.run(), figures.metrics());
         return new Recorded(shifted, spread.plus(offset, offset), scaling, breakdown, scope, defaultLimits);
+    }
+
+    /**
+     * This entry with costs that were accepted after it was saved.
+     *
+     * @param causes by name, totals over all messages
+     * @param changes how much more each message costs
+     */
+    public Recorded accepting(Map<String, Counts> causes, Optional<MessageCounts> changes) {
+        return shiftedBy(causes.values().stream().reduce(Counts.ZERO, Counts::plus))
+                .with(breakdown.accepting(causes, changes));
+    }
+
+    /** This entry with a program's default limits replaced by the strict ones. */
+    Recorded strict() {
+        List<DefaultLimit> usual = DefaultLimit.current(figures.metrics());
+        List<DefaultLimit> limits = new ArrayList<>(defaultLimits);
+        limits.replaceAll(limit -> usual.contains(limit)
+                ? DefaultLimit.of(LimitProfile.PROGRAM_STRICT, List.of(limit.metric()))
+                        .getFirst()
+                : limit);
+        return new Recorded(figures, spread, scaling, breakdown, scope, limits);
+    }
+
+    Recorded with(RecordedBreakdown other) {
+        return new Recorded(figures, spread, scaling, other, scope, defaultLimits);
     }
 
     /** This entry with other conditions. */

@@ -3,10 +3,12 @@ package dev.postage.report.check;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.check.accept.AcceptFiles;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.ResultWriter;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.document.text.PlainText;
 import dev.postage.report.result.Draft;
 import dev.postage.report.result.Result;
 import dev.postage.report.result.Timing;
@@ -33,6 +35,7 @@ import java.util.Set;
  * @param baseline the name to save the costs under
  * @param renews whether to show how the costs differ from those that they replace
  * @param needsLimits whether a scenario without a limit or a baseline keeps the result from passing
+ * @param strict whether a saved baseline gets the strict default limits
  * @param noAdvice the lines and methods whose waste is left out
  */
 public record CheckWriter(
@@ -41,6 +44,7 @@ public record CheckWriter(
         Optional<String> baseline,
         boolean renews,
         boolean needsLimits,
+        boolean strict,
         List<Glob> noAdvice) {
 
     /**
@@ -51,6 +55,7 @@ public record CheckWriter(
     public void requireWritable() throws IOException {
         if (baseline.isPresent()) {
             baselines.requireWritable(baseline.get());
+            var _ = AcceptFiles.of(baselines, baseline.get()).addedTo(baselines.read(baseline.get()));
         }
         writer.requireWritable();
     }
@@ -138,10 +143,25 @@ public record CheckWriter(
             return;
         }
         BaselineFile earlier = baselines.read(name);
-        Path file = baselines.write(BaselineFile.of(name, costs).keeping(earlier));
+        AcceptFiles accepted = AcceptFiles.of(baselines, name);
+        List<String> unaccepted = UnacceptedGrowth.of(report.judged(), accepted.addedTo(earlier));
+        BaselineFile measured = BaselineFile.of(name, costs);
+        BaselineFile saved = (strict ? measured.strict() : measured).keeping(earlier);
+        Path file = baselines.write(saved);
+        int folded = accepted.remove(scenario ->
+                measured.scenarios().containsKey(scenario) || !saved.scenarios().containsKey(scenario));
         console.err()
                 .println("Saved baseline '" + name + "' in "
                         + console.directory().relativize(file.toAbsolutePath()));
+        if (folded > 0) {
+            console.err()
+                    .println("Removed " + PlainText.counted(folded, "file")
+                            + " of accepted costs, which the baseline now includes.");
+        }
+        if (!unaccepted.isEmpty()) {
+            console.err().println("The new costs would have broken these limits:");
+            unaccepted.forEach(line -> console.err().println("  " + line));
+        }
         List<String> tighter = TighterLimits.of(report.judged(), earlier);
         if (!tighter.isEmpty()) {
             console.err().println("To keep the gain, tighten these limits:");

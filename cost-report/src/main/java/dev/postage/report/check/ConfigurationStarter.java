@@ -52,8 +52,11 @@ public final class ConfigurationStarter {
 
     private final Session session;
     private final Console console;
+    private final boolean strict;
 
-    public ConfigurationStarter(Session session) {
+    /** @param strict whether to write fixed limits, and a baseline that allows no further object */
+    public ConfigurationStarter(Session session, boolean strict) {
+        this.strict = strict;
         this.session = session;
         this.console = session.console();
     }
@@ -101,15 +104,20 @@ public final class ConfigurationStarter {
                 plan,
                 messages.length(),
                 session.settings().clock(),
-                report.judged().stream().map(Judged::cost).toList());
+                report.judged().stream().map(Judged::cost).toList(),
+                strict || baseline.isEmpty());
         boolean slow = each.compareTo(SLOW) > 0 && !plan.isService();
-        OutputFile.write(file, existing.isPresent() ? existing.get().with(starter.addedEntry()) : starter.text(slow));
+        // someone may have edited or created the file during the measurement
+        boolean adds = Files.exists(file) && !force;
+        String text = adds ? ScenarioAppender.of(file).with(starter.addedEntry()) : starter.text(slow);
+        ScenarioAppender.requireValid(file, text);
+        OutputFile.write(file, text);
         if (baseline.isPresent()) {
-            new CheckWriter(writer, baselines, Optional.empty(), false, false, List.of())
+            new CheckWriter(writer, baselines, Optional.empty(), false, false, strict, List.of())
                     .save(report, baseline.get(), Set.of());
         }
         console.err()
-                .println((existing.isPresent() ? "Added '" + plan.name() + "' to " : "Wrote ") + FILE + ". Commit it"
+                .println((adds ? "Added '" + plan.name() + "' to " : "Wrote ") + FILE + ". Commit it"
                         + (baseline.isPresent() ? " with the baseline" : "")
                         + ", and run 'postage check' after a change.");
         List<String> variables = starter.variables();
@@ -137,7 +145,7 @@ public final class ConfigurationStarter {
         for (int number = 2; taken.containsKey(name); number++) {
             if (isSame(taken.get(name), plan)) {
                 throw new UsageException(FILE + " already has this program, as the scenario '" + name
-                        + "'. To start again, add --force");
+                        + "'. To measure it again, run 'postage check'");
             }
             name = usual + "-" + number;
         }
@@ -150,6 +158,9 @@ public final class ConfigurationStarter {
         return first.entry().equals(second.entry())
                 && first.arguments().equals(second.arguments())
                 && first.otherOptions().equals(second.otherOptions())
+                && one.program().inputs().equals(other.program().inputs())
+                && one.sizes().values().equals(other.sizes().values())
+                && one.load().equals(other.load())
                 && one.rules().inside().equals(other.rules().inside());
     }
 

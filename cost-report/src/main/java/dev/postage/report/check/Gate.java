@@ -45,12 +45,14 @@ import java.util.stream.Collectors;
  * @param baseline the baseline to compare with
  * @param limits the limits of the command line
  * @param ratchet whether an improvement has its own exit code
+ * @param accepts whether the causes of broken limits on growth are recorded as intended
  */
 public record Gate(
         Session session,
         Optional<BaselineFile> baseline,
         List<ScopedLimit> limits,
         boolean ratchet,
+        boolean accepts,
         Runs runs,
         CheckWriter writer) {
 
@@ -146,6 +148,9 @@ public record Gate(
             return writer.write(e.report());
         }
         report = new StaleClasses(session).marked(report, job.plans());
+        if (accepts) {
+            report = new Accepting(this, request).apply(report);
+        }
         Set<String> benchmarks = request.scenarios().stream()
                 .filter(each -> BenchmarkCase.isOne(each.plan()))
                 .map(each -> each.scenario().name())

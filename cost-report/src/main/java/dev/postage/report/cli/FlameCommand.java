@@ -93,6 +93,9 @@ final class FlameCommand extends LaunchingCommand {
                     "With sizes: draw the whole cost at the largest size, not just the part that grows faster than linearly.")
     private boolean wholeCost;
 
+    @Option(names = "--only", paramLabel = "KIND", description = "Draw only the messages of this kind.")
+    private Optional<String> kind = Optional.empty();
+
     @Option(names = "--owner", description = "Colour methods by owner, such as application, framework or JDK.")
     private boolean byOwner;
 
@@ -154,7 +157,13 @@ final class FlameCommand extends LaunchingCommand {
             PositionalArguments arguments = PositionalArguments.of(spec.commandLine(), words);
             Optional<Long> messages = arguments.messages();
             GraphSubject subject = source.subject(arguments, program, console);
-            new CallTreeRun(jvmOptions.session(console, cleanup), subject, treeOptions.shape(), sideBySide, wholeCost)
+            new CallTreeRun(
+                            jvmOptions.session(console, cleanup),
+                            subject,
+                            treeOptions.shape(),
+                            sideBySide,
+                            wholeCost,
+                            kind)
                     .draw(graph, messages, baseline, savedBaseline);
         } else if (words.isEmpty()) {
             new SavedGraph(graph).draw(compared);

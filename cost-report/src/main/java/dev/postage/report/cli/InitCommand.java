@@ -25,18 +25,23 @@ import picocli.CommandLine.Parameters;
 /** {@code postage init}: writes a program's first configuration. */
 @Command(
         name = "init",
-        description =
-                "Measures a program, and writes a postage.yaml and a first baseline for it. Their limits pass today,"
-                        + " and fail if a message allocates one more object.",
+        description = "Measures a program, and writes a postage.yaml and a first baseline for it. Later checks fail"
+                + " if a message costs more.",
         customSynopsis = "postage init [OPTIONS] -- PROGRAM",
         footer = {
             "  postage init -- -cp target/classes com.example.Import {n}",
+            "  postage init --replay rows.csv --delivery 'shop.Import#row' -- -cp app.jar",
             "  postage init --delivery 'com.example.Import#row' -- -jar app.jar --rows={n}"
         })
 final class InitCommand extends LaunchingCommand {
 
     @Option(names = "--force", description = "Overwrite an existing postage.yaml, instead of adding a scenario to it.")
     private boolean force;
+
+    @Option(
+            names = "--strict",
+            description = "Also write fixed limits, and fail on one more object instead of 2 %% more.")
+    private boolean strict;
 
     @Option(
             names = "--metric",
@@ -77,7 +82,7 @@ final class InitCommand extends LaunchingCommand {
         MessageCount messages = program.givenMiddle()
                 .map(given -> MessageCount.exactly(List.of(1L, given, 2 * given)))
                 .orElseGet(program::messages);
-        return new ConfigurationStarter(jvmOptions.session(console, cleanup))
+        return new ConfigurationStarter(jvmOptions.session(console, cleanup), strict)
                 .write(plan, messages, program.givenMiddle(), force);
     }
 }

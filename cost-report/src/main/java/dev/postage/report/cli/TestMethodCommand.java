@@ -1,6 +1,7 @@
 package dev.postage.report.cli;
 
 import dev.postage.plugin.BuildServer;
+import dev.postage.report.check.accept.AcceptFiles;
 import dev.postage.report.check.junit.BaselinePolicy;
 import dev.postage.report.check.junit.TestCheck;
 import dev.postage.report.check.junit.TestEntry;
@@ -156,7 +157,8 @@ final class TestMethodCommand implements Callable<Integer> {
                                 .map(old -> TestOutput.replaced(
                                         old.name(), old.recorded().figures())),
                         outcome.saved()
-                                .map(file -> "Baseline saved to " + project.relativize(file) + ". Commit that file."),
+                                .map(file -> (AcceptFiles.isOne(file) ? "Accepted in " : "Baseline saved to ")
+                                        + project.relativize(file) + ". Commit that file."),
                         BuildServer.variable(console.environment())
                                 .filter(_ -> missing)
                                 .map(variable -> "No baseline was saved, because the variable " + variable

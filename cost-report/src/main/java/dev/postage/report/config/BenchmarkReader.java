@@ -21,6 +21,9 @@ record BenchmarkReader(ProgramReader programs) {
      * scenarios, which explains it.
      */
     boolean startsJmh(YamlMapping section) {
+        if (section.has("replay")) {
+            return false;
+        }
         try {
             return !ServiceEntryReader.isService(section) && BenchmarkSuite.isStartedBy(programs.program(section));
         } catch (ConfigurationException _) {

@@ -2,6 +2,7 @@ package dev.postage.report.config;
 
 import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.Program;
+import dev.postage.report.launch.Replay;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -52,6 +53,29 @@ record ProgramReader(Path folder, Optional<YamlNode> classPath, Optional<String>
         return new Program(words, folder, inputs(section));
     }
 
+    /** Reads a section that describes a replay. */
+    Program replay(YamlMapping section) throws ConfigurationException {
+        for (String key : List.of("main", "jar", "arguments", "sizes")) {
+            if (section.has(key)) {
+                throw section.errorAt(
+                        key,
+                        "'" + key + "' cannot be combined with 'replay', which calls the delivery itself. Remove it");
+            }
+        }
+        List<String> words = new ArrayList<>(section.values("jvm", YamlMapping::text));
+        words.addAll(List.of("-cp", classPath(section)));
+        try {
+            words.addAll(Replay.of(
+                            section.required("replay", this::existing),
+                            section.values("delivery", YamlMapping::text),
+                            section.optional("kind", YamlMapping::text))
+                    .words());
+        } catch (IllegalArgumentException e) {
+            throw section.errorAt("replay", e.getMessage());
+        }
+        return new Program(words, folder, inputs(section));
+    }
+
     /** Reads a section that describes a service with a start script. */
     Program scripted(YamlMapping section) throws ConfigurationException {
         for (String key : List.of("main", "jar", "classPath", "jvm")) {
@@ -91,7 +115,8 @@ record ProgramReader(Path folder, Optional<YamlNode> classPath, Optional<String>
     private String classPath(YamlMapping section) throws ConfigurationException {
         Optional<YamlNode> given = section.optional("classPath", node -> node).or(() -> classPath);
         if (given.isEmpty()) {
-            String message = "'main' needs a 'classPath'. Add one to " + section.path() + " or at the top level";
+            String message = (section.has("replay") ? "'replay'" : "'main'") + " needs a 'classPath'. Add one to "
+                    + section.path() + " or at the top level";
             return fallbackClassPath.orElseThrow(() -> new ConfigurationException(section.position(), message));
         }
         List<String> entries = new ArrayList<>();

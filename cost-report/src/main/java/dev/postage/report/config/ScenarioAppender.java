@@ -47,6 +47,15 @@ public final class ScenarioAppender {
         return appender;
     }
 
+    /**
+     * Reads back a text that is to replace a configuration.
+     *
+     * @throws ConfigurationException if it is invalid
+     */
+    public static void requireValid(Path file, String text) throws ConfigurationException {
+        var _ = new ScenarioAppender(file, text, "\n");
+    }
+
     private Configuration parse(YamlMapping root) throws ConfigurationException {
         return new ConfigurationReader(file, Optional.empty()).configuration(root);
     }
@@ -75,7 +84,11 @@ public final class ScenarioAppender {
         // the default number depends on the kinds of scenarios, and a baseline only holds for one
         long messages = configuration.defaults().messages();
         if (parse(YamlReader.read(name, String.join("\n", all))).defaults().messages() != messages) {
-            Position key = top.entries().get("schema").key();
+            // the key may come after the new entry
+            Position key = YamlReader.read(name, String.join("\n", all))
+                    .entries()
+                    .get("schema")
+                    .key();
             all.add(key.line() - 1, " ".repeat(key.column() - 1) + "messages: " + messages);
         }
         return String.join(lineBreak, all) + lineBreak;

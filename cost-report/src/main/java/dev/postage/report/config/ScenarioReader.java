@@ -23,8 +23,8 @@ record ScenarioReader(ProgramReader programs, SchemaVersion schema) {
     private static final Set<String> COMMON_KEYS = Set.of("name", "stdin", "exclude", "limits", "metrics", "default");
 
     /** {@code follow} is ignored, but stored files may have it. */
-    private static final Set<String> KEYS =
-            keysWith("delivery", "inside", "follow", "threads", "clock", "expect", "loop", "group", "load");
+    private static final Set<String> KEYS = keysWith(
+            "delivery", "inside", "follow", "threads", "clock", "expect", "loop", "group", "load", "replay", "kind");
 
     /** The keys that every kind of entry may have, and those of one kind. */
     static Set<String> keysWith(String... own) {
@@ -46,10 +46,13 @@ record ScenarioReader(ProgramReader programs, SchemaVersion schema) {
         Expectation expectation = section.optional("expect", node -> ValueParsers.constant(node, EXPECTATIONS))
                 .orElse(schema.expectation());
         Optional<Clock> clock = section.optional("clock", node -> ValueParsers.constant(node, Clock.values()));
-        Program program = programs.program(section);
+        if (section.has("kind") && !section.has("replay")) {
+            throw section.errorAt("kind", "'kind' only applies to the messages of 'replay'");
+        }
+        Program program = section.has("replay") ? programs.replay(section) : programs.program(section);
         CountingRules rules = new CountingRules(
                 section.values("delivery", YamlMapping::text),
-                section.values("inside", YamlMapping::text),
+                inside(section),
                 section.values("exclude", YamlMapping::text),
                 threads(section),
                 clock.orElse(schema.clock()),
@@ -72,9 +75,15 @@ record ScenarioReader(ProgramReader programs, SchemaVersion schema) {
     private ThreadFilter threads(YamlMapping section) throws ConfigurationException {
         List<String> named = section.values("threads", YamlMapping::text);
         boolean byDeliveries = named.isEmpty()
-                && section.values("inside", YamlMapping::text).isEmpty()
+                && inside(section).isEmpty()
                 && !section.values("delivery", YamlMapping::text).isEmpty();
         return byDeliveries ? schema.delivering() : ThreadFilter.of(named);
+    }
+
+    /** A replay counts only its handler, and not how the messages get there. */
+    private static List<String> inside(YamlMapping section) throws ConfigurationException {
+        return section.values(
+                section.has("replay") && !section.has("inside") ? "delivery" : "inside", YamlMapping::text);
     }
 
     private static Optional<Scenario.Placement> placement(YamlMapping section) throws ConfigurationException {

@@ -17,10 +17,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.ToLongBiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Estimates the instructions and allocated bytes of the threads that are not counted. They are added up regardless of their names, so that a
- * thread may be new, gone or renamed.
+ * Estimates the instructions, allocated bytes and expensive operations of the threads that are not counted. They are
+ * added up regardless of their names, so that a thread may be new, gone or renamed.
  *
  * <p>A thread that keeps up with the messages shows in the middle of each run, and one that lags behind only in the difference
  * between whole runs. The lower end of the range, which alone can break the default limit, is what every JVM did and no timer explains.
@@ -32,6 +33,12 @@ public final class BackgroundCost {
     /** The metric {@code background.bytes}. */
     public static final MetricId BYTES =
             new ExtraMetric(MetricType.BACKGROUND_BYTES, MetricType.BACKGROUND_BYTES.key());
+
+    /** All metrics of the threads that are not counted. */
+    public static final List<MetricId> METRICS = Stream.of(MetricType.values())
+            .filter(MetricType::isBackground)
+            .<MetricId>map(type -> new ExtraMetric(type, type.key()))
+            .toList();
 
     private final MetricId metric;
     private final List<RunSet> measurements;
@@ -51,8 +58,9 @@ public final class BackgroundCost {
     }
 
     /** What one of these metrics is called on the counted threads. */
-    public static Metric counterpart(MetricId background) {
-        return background.equals(BYTES) ? Metric.BYTES : Metric.INSTRUCTIONS;
+    public static MetricId counterpart(MetricId background) {
+        return MetricId.parse(background.label().substring(background.label().indexOf('.') + 1))
+                .orElseThrow();
     }
 
     /** The cost with these metrics if only some threads or methods are counted, even if there are no others yet. */
@@ -62,15 +70,18 @@ public final class BackgroundCost {
                 || conditions.threads() == CountedThreads.NAMED
                 || conditions.inside().isPresent();
         // beside a test's requests runs its client, and a service has a row for its background
-        return selects && !conditions.countsRequests() && cost.serviceRow().isEmpty()
-                ? addedTo(addedTo(cost, METRIC, measurements), BYTES, measurements)
-                : cost;
-    }
-
-    private static Cost addedTo(Cost cost, MetricId metric, List<RunSet> measurements) {
-        return new BackgroundCost(metric, measurements, cost.figures())
-                .estimate()
-                .addedTo(cost);
+        if (!selects || conditions.countsRequests() || cost.serviceRow().isPresent()) {
+            return cost;
+        }
+        Cost all = cost;
+        for (MetricId metric : METRICS) {
+            if (cost.metrics().contains(counterpart(metric))) {
+                all = new BackgroundCost(metric, measurements, cost.figures())
+                        .estimate()
+                        .addedTo(all);
+            }
+        }
+        return all;
     }
 
     private AddedMetrics estimate() {
@@ -99,7 +110,11 @@ public final class BackgroundCost {
         long sleptMicros = Math.max(0, work.extra(MetricType.WAIT_MICROS.key()));
         // a timer is taken to allocate at most a byte for each instruction
         long all = counterpart(metric).of(work);
-        return all - TIMER_INSTRUCTIONS_PER_MICRO * Math.min(sleptMicros, all / TIMER_INSTRUCTIONS_PER_MICRO);
+        long effort = counterpart(metric) instanceof Metric ? all : work.instructions();
+        long beyond =
+                effort - TIMER_INSTRUCTIONS_PER_MICRO * Math.min(sleptMicros, effort / TIMER_INSTRUCTIONS_PER_MICRO);
+        // operations are shared out like the instructions
+        return effort <= 0 ? beyond : Math.round((double) all * beyond / effort);
     }
 
     /** Totals over the messages of the steady cost, in ascending order. */

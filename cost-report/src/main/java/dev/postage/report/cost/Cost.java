@@ -5,6 +5,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ServiceRow;
+import dev.postage.report.runs.SteadyMessages;
 import dev.postage.report.runs.Workload;
 import java.util.Collections;
 import java.util.List;
@@ -72,24 +73,38 @@ public record Cost(
 
     /** A copy that is known to leave out the bytecode of these JDK methods. */
     public Cost withUncountedCalls(List<String> calls) {
-        return diagnosed(known -> new CostDiagnosis(calls, known.lines(), known.sizes(), known.peak()));
+        return diagnosed(
+                known -> new CostDiagnosis(calls, known.lines(), known.sizes(), known.peak(), known.messages()));
     }
 
     /** A copy with the cost by source line. */
     public Cost withLines(LineCosts byLine) {
-        return diagnosed(known ->
-                new CostDiagnosis(known.uncountedCalls(), byLine, known.sizes().withLines(byLine), known.peak()));
+        return diagnosed(known -> new CostDiagnosis(
+                known.uncountedCalls(), byLine, known.sizes().withLines(byLine), known.peak(), known.messages()));
     }
 
     /** A copy with the cost at several sizes. */
     public Cost withSizes(SizeCosts bySize) {
-        return diagnosed(known -> new CostDiagnosis(known.uncountedCalls(), known.lines(), bySize, known.peak()));
+        return diagnosed(known ->
+                new CostDiagnosis(known.uncountedCalls(), known.lines(), bySize, known.peak(), known.messages()));
+    }
+
+    Cost withMessages(Optional<SteadyMessages> messages) {
+        return diagnosed(known ->
+                new CostDiagnosis(known.uncountedCalls(), known.lines(), known.sizes(), known.peak(), messages));
+    }
+
+    /** A copy that retains this much more, over all messages. */
+    public Cost retaining(Counts more) {
+        List<String> labels = List.of(MetricType.RETAINED_OBJECTS.key(), MetricType.RETAINED_BYTES.key());
+        List<Counts> byRepeat = Collections.nCopies(stability.repeats().size(), more);
+        return new AddedMetrics(labels, more, byRepeat, Spread.none(more)).addedTo(this);
     }
 
     /** A copy with the peak memory, or with the reason why that is unknown. */
     public Cost withPeak(Peak peak) {
-        Cost explained = diagnosed(
-                known -> new CostDiagnosis(known.uncountedCalls(), known.lines(), known.sizes(), Optional.of(peak)));
+        Cost explained = diagnosed(known -> new CostDiagnosis(
+                known.uncountedCalls(), known.lines(), known.sizes(), Optional.of(peak), known.messages()));
         if (peak.problem().isPresent()) {
             return explained;
         }
@@ -134,6 +149,11 @@ public record Cost(
     /** As in {@link CostDiagnosis}. */
     public LineCosts lines() {
         return diagnosis.lines();
+    }
+
+    /** As in {@link CostDiagnosis}. */
+    public Optional<SteadyMessages> messages() {
+        return diagnosis.messages();
     }
 
     /** How the cost grows with the size of a message; empty for a scenario without sizes. */

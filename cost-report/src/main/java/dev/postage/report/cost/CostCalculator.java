@@ -40,8 +40,9 @@ final class CostCalculator {
     }
 
     Cost cost(Scenario scenario) {
-        return BackgroundCost.addedTo(
-                RetainedCosts.addedTo(withoutRetainedMemory(scenario), measurements), measurements);
+        Cost counted = DefinedClasses.addedTo(withoutRetainedMemory(scenario));
+        Cost cost = BackgroundCost.addedTo(RetainedCosts.addedTo(counted, measurements), measurements);
+        return cost.withMessages(MessageCosts.of(measurements, cost.repeatable()));
     }
 
     private Cost withoutRetainedMemory(Scenario scenario) {

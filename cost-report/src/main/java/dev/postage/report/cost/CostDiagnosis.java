@@ -1,5 +1,6 @@
 package dev.postage.report.cost;
 
+import dev.postage.report.runs.SteadyMessages;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,11 +11,17 @@ import java.util.Optional;
  * @param lines the steady cost by source line, if that was measured
  * @param sizes the steady cost at each size, if the scenario has sizes; all other numbers are then those of the largest
  * @param peak the peak memory, if it was asked for
+ * @param messages the steady messages one by one, if the agent could tell them apart
  */
-public record CostDiagnosis(List<String> uncountedCalls, LineCosts lines, SizeCosts sizes, Optional<Peak> peak) {
+public record CostDiagnosis(
+        List<String> uncountedCalls,
+        LineCosts lines,
+        SizeCosts sizes,
+        Optional<Peak> peak,
+        Optional<SteadyMessages> messages) {
     /** Nothing further is known. */
     public static final CostDiagnosis NONE =
-            new CostDiagnosis(List.of(), LineCosts.NONE, SizeCosts.NONE, Optional.empty());
+            new CostDiagnosis(List.of(), LineCosts.NONE, SizeCosts.NONE, Optional.empty(), Optional.empty());
 
     public CostDiagnosis {
         uncountedCalls = List.copyOf(uncountedCalls);

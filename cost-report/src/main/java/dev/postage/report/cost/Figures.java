@@ -45,10 +45,10 @@ public record Figures(long messages, Counts steady, Counts cold, Counts run, Lis
         return MetricId.standardAnd(extra);
     }
 
-    /** One number: per message in the steady phase, otherwise the total of a whole run. */
+    /** The total of a whole run, or else the mean of all steady messages. */
     public Amount amount(Measure measure) {
         return switch (measure.phase()) {
-            case STEADY -> steady(measure.id());
+            case STEADY, MAX -> steady(measure.id());
             case COLD -> new Amount(measure.id().of(cold), 1);
             case RUN -> new Amount(measure.id().of(run), 1);
         };

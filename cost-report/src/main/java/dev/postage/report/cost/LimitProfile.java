@@ -12,10 +12,10 @@ import java.util.Optional;
  * <p>With sizes, a worse complexity class breaks a default limit too. That rule has no number, and so is not listed here.
  */
 public enum LimitProfile {
-    /** Also applies to tests with {@code @MessageCost}, and to both kinds of upgrade. */
+    /** Also applies to tests with {@code @MessageCost}. */
     PROGRAM("a program or scenario", """
             instructions             +5%
-            objects                  +0%
+            objects                  +2%
             bytes                    +10%+256
             time                     +25%+5
             bytes.direct             +10%+256
@@ -41,8 +41,35 @@ public enum LimitProfile {
             threads.started          +10%+0.2
             background.instructions  +200%+10000
             background.bytes         +200%+100000
+            background.sql.statements +0%+0.2
+            background.sql.commits   +0%+0.2
+            background.http.calls    +0%+0.2
+            background.file.syncs    +5%+0.1
+            exceptions               +25%+0.5
+            classes                  +10%+0.2
             locks.shared             +5%+0.5
             locks.instructions       +100%+500
+            """),
+
+    /** Also applies to hot methods, which someone has asked to keep as they are. */
+    PROGRAM_STRICT(PROGRAM, "a program or scenario with --strict", """
+            objects                  +0%
+            """),
+
+    /**
+     * A baseline does not list these. They compare each message with itself, and only apply if the mean keeps its
+     * limit.
+     */
+    MESSAGE("a single message, with the prefix max.", """
+            instructions             +25%+500
+            objects                  +25%+20
+            bytes                    +25%+1024
+            sql.statements           +25%
+            sql.commits              +25%
+            http.calls               +25%
+            file.syncs               +25%
+            file.writes              +25%+2
+            socket.writes            +25%+2
             """),
 
     /** Real time can only be compared if both sides were just measured on the same machine. */

@@ -61,6 +61,13 @@ public record LineCosts(
         return new LineCosts(steady, LineCollector.linesOf(tree), smallerSizes, calls, inefficiencies, problem);
     }
 
+    /** These lines, and those of only some messages, which were counted in the same way. */
+    public LineCosts withSomeMessages(CallTree tree) {
+        SteadyLines more = new SteadyLines(
+                steady.lines(), steady.owners(), steady.system(), steady.sources(), LineCollector.linesOf(tree));
+        return new LineCosts(more, cold, smallerSizes, calls, inefficiencies, problem);
+    }
+
     /** These lines, and those at the smaller sizes. */
     public LineCosts withSmallerSizes(Map<Long, List<MeasuredLine>> bySize) {
         return new LineCosts(steady, cold, bySize, calls, inefficiencies, problem);

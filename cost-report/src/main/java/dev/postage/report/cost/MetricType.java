@@ -76,6 +76,18 @@ public enum MetricType {
     BACKGROUND("background.instructions", "instructions on other threads", Argument.NONE),
     /** An estimate of the bytes that the program's uncounted threads allocate. */
     BACKGROUND_BYTES("background.bytes", "bytes on other threads", Argument.NONE),
+
+    /** An estimate of the SQL statements that those threads execute. */
+    BACKGROUND_SQL("background.sql.statements", "SQL statements on other threads", Argument.NONE),
+
+    /** An estimate of the transactions that they commit. */
+    BACKGROUND_COMMITS("background.sql.commits", "SQL commits on other threads", Argument.NONE),
+
+    /** An estimate of their HTTP calls. */
+    BACKGROUND_HTTP("background.http.calls", "HTTP calls on other threads", Argument.NONE),
+
+    /** An estimate of their file syncs. */
+    BACKGROUND_SYNCS("background.file.syncs", "file syncs on other threads", Argument.NONE),
     /** Monitors entered and {@code java.util.concurrent} locks acquired, by kind. */
     LOCKS("locks", "locks taken", Argument.NONE),
     /** The different locks that a message takes and that earlier messages took too, by lock. */
@@ -88,6 +100,9 @@ public enum MetricType {
     EXCEPTIONS("exceptions", "exceptions", Argument.NONE),
     /** The frames in the stack traces of those exceptions. */
     EXCEPTION_FRAMES("exceptions.frames", "stack frames captured", Argument.NONE),
+    /** Classes that messages keep defining, as for lambdas, proxies and scripts. It has a steady value only. */
+    CLASSES("classes", "classes defined", Argument.NONE),
+
     /** Calls of native methods, by method. */
     NATIVE_CALLS("native.calls", "native calls", Argument.NONE),
     /** Bytes copied by {@code System.arraycopy} and similar native methods. */
@@ -165,12 +180,12 @@ public enum MetricType {
 
     /** Whether the counted methods, lines and call paths each have a share of it. */
     public boolean belongsToMethods() {
-        return !isRetained() && !isPeak() && !isMeasured() && !isBackground();
+        return !isRetained() && !isPeak() && !isMeasured() && !isBackground() && this != CLASSES;
     }
 
     /** Whether it is an estimate for the threads that are not counted. */
     public boolean isBackground() {
-        return this == BACKGROUND || this == BACKGROUND_BYTES;
+        return key.startsWith("background.");
     }
 
     /** Whether it has a value for whole runs, and not only one per message. */

@@ -4,6 +4,9 @@ package dev.postage.report.cost;
 public enum Phase {
     /** The steady state, per message: the difference between the last two runs, divided by the extra messages. */
     STEADY(""),
+
+    /** Single messages of the steady state: the worst one for a fixed limit, and each one for a limit on growth. */
+    MAX("max."),
     /** The whole first run: start-up and the first delivery. */
     COLD("cold."),
     /** The whole largest run. */

@@ -20,11 +20,16 @@ import java.util.function.BiFunction;
  * @param owners the cost by owner, with the work of the JDK charged to its callers; empty if it was not measured
  * @param system the {@link SystemWork} in it
  * @param sources what the lines were compiled from, by their {@link LineCost#source}
+ * @param ofSome the lines in the messages that have broken a limit; empty unless only some have
  */
 public record SteadyLines(
-        List<MeasuredLine> lines, Map<String, Counts> owners, Counts system, Map<String, SourceVersion> sources) {
+        List<MeasuredLine> lines,
+        Map<String, Counts> owners,
+        Counts system,
+        Map<String, SourceVersion> sources,
+        List<MeasuredLine> ofSome) {
 
-    static final SteadyLines NONE = new SteadyLines(List.of(), Map.of(), Counts.ZERO, Map.of());
+    static final SteadyLines NONE = new SteadyLines(List.of(), Map.of(), Counts.ZERO, Map.of(), List.of());
 
     public SteadyLines {
         lines = List.copyOf(lines);
@@ -32,7 +37,7 @@ public record SteadyLines(
 
     static SteadyLines of(CallTree tree, Owners owners) {
         return new SteadyLines(
-                LineCollector.linesOf(tree), owners.split(byCaller(tree)), SystemWork.in(tree), Map.of());
+                LineCollector.linesOf(tree), owners.split(byCaller(tree)), SystemWork.in(tree), Map.of(), List.of());
     }
 
     /** The whole cost, including what belongs to no line. */
@@ -66,6 +71,6 @@ public record SteadyLines(
                 found.put(place.source(), versions.apply(place.className(), place.file()));
             }
         }
-        return new SteadyLines(lines, owners, system, found);
+        return new SteadyLines(lines, owners, system, found, ofSome);
     }
 }

@@ -38,7 +38,8 @@ public record PlainRunner(PlainJvm jvm, ScenarioLauncher launcher) {
     public void run(ScenarioPlan plan, long deliveries, List<String> options)
             throws LaunchException, InterruptedException {
         launcher.withProgram(plan, deliveries, program -> {
-            ProcessResult result = run(program.withOptions(options));
+            ProcessResult result =
+                    run(Replay.stagedWithoutAgent(program, folder()).withOptions(options));
             launcher.requireSuccess(plan, deliveries, result, "");
             return result;
         });

@@ -185,14 +185,17 @@ public record ScenarioPlan(
     public Fingerprint codeFingerprint(OwnPackages finder) {
         List<String> methods = new ArrayList<>(rules.deliveryPoints());
         methods.addAll(rules.inside());
-        return finder.fingerprint(program.classPath(), testOrBenchmark(), methods);
+        return finder.fingerprint(program.classPath(), entryMethod(), methods);
     }
 
-    private Optional<String> testOrBenchmark() {
+    /** The method of the user that one of Postage's main classes calls. */
+    private Optional<String> entryMethod() {
         if (isTest()) {
             return Optional.of(name);
         }
         boolean isBenchmark = program.words().contains(BENCHMARK_MAIN_CLASS);
-        return isBenchmark ? rules.inside().stream().findFirst() : Optional.empty();
+        return isBenchmark
+                ? rules.inside().stream().findFirst()
+                : Replay.of(program).map(Replay::handler);
     }
 }

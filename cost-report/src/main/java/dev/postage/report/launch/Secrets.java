@@ -191,6 +191,10 @@ public final class Secrets {
                     .map(argument -> URLDecoder.decode(argument, StandardCharsets.UTF_8))
                     .toList());
         }
+        if (words.contains(Replay.MAIN_CLASS)) {
+            // its arguments only name a method and a file
+            return this;
+        }
         if (!words.contains(ScenarioPlan.TEST_MAIN_CLASS)) {
             return addArguments(java.arguments());
         }

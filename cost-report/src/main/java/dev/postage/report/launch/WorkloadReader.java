@@ -89,7 +89,14 @@ public final class WorkloadReader {
         }
         try {
             JavaArguments java = new JavaArguments(plan.program().words());
-            addArguments(NamedValue.ofArguments(java.arguments()));
+            Optional<Replay> replay = Replay.of(plan.program());
+            if (replay.isPresent()) {
+                Path messages = directory.resolve(replay.get().file());
+                digests.put(Workload.REPLAY, digestOf(filesIn(messages)));
+                fileNames.put(Workload.REPLAY, nameOf(messages));
+            } else {
+                addArguments(NamedValue.ofArguments(java.arguments()));
+            }
             addProperties(java.options());
             addInputs(plan.program().inputs());
             if (plan.load().isPresent()) {
@@ -224,7 +231,7 @@ public final class WorkloadReader {
     }
 
     /** Sorted, and without hidden files and folders, which editors and desktops leave behind. */
-    private static List<Path> filesIn(Path path) throws IOException {
+    static List<Path> filesIn(Path path) throws IOException {
         if (!Files.isDirectory(path)) {
             return List.of(path);
         }

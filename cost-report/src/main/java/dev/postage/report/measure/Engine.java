@@ -234,7 +234,22 @@ public final class Engine implements AutoCloseable {
                 return new ServicePaths(runners.service(plan)).tree(messages, shape);
             }
             NotifyingRunner runs = runners.byPath(plan, shape.wholeRun());
-            return runs.withOneDate(() -> new TreeMeasurement(runs, shape).of(messages));
+            long length = ReplayRuns.length(messages, plan);
+            return runs.withOneDate(() -> new TreeMeasurement(runs, shape).of(length));
+        }
+    }
+
+    /**
+     * Like {@link #tree}, for the messages of one kind.
+     *
+     * @throws LaunchException if a run fails, or if there is no such kind
+     */
+    public RecordedTree treeOfKind(ScenarioPlan plan, long messages, String kind, TreeShape shape, Listener listener)
+            throws LaunchException, InterruptedException {
+        begin(List.of(plan), 2, listener);
+        Run counted = trial(plan, 2 * ReplayRuns.length(messages, plan), listener);
+        try (RunnerFactory runners = resources.runners(listener)) {
+            return new TreeMeasurement(runners.byPath(plan, /* wholeRun= */ false), shape).ofKind(counted, kind);
         }
     }
 
@@ -253,7 +268,8 @@ public final class Engine implements AutoCloseable {
         try (RunnerFactory runners = resources.runners(listener)) {
             NotifyingRunner one = runners.byPath(plan, shape.wholeRun());
             NotifyingRunner other = runners.byPath(plan, shape.wholeRun());
-            return one.withOneDate(() -> new TreeMeasurement(one, shape).inParallelWith(other, messages));
+            long length = ReplayRuns.length(messages, plan);
+            return one.withOneDate(() -> new TreeMeasurement(one, shape).inParallelWith(other, length));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.heap.LeakFinder;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.MessageLimits;
 import dev.postage.report.verdict.ScenarioResult;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -69,7 +70,28 @@ record ExplainingRuns(EngineResources resources, Listener listener) {
         ScenarioPlan sized = LineRun.needsExplaining(judged) ? plan : plan.atLargestSize();
         LineCosts lines = lines(
                 sized, judged.cost(), LineMeasurement.ownCode(judged.cost().runs()), request.owners());
-        return explained(LineRun.apply(lines, judged, judge), plan, when);
+        return explained(withSomeMessages(LineRun.apply(lines, judged, judge), plan), plan, when);
+    }
+
+    /** Adds the lines of the messages that have broken a limit, if only some have. */
+    private Judged withSomeMessages(Judged judged, ScenarioPlan plan) throws InterruptedException {
+        List<Integer> blamed = MessageLimits.blamed(judged);
+        Cost cost = judged.cost();
+        if (blamed.isEmpty()
+                || cost.lines().lines().isEmpty()
+                || Extrapolation.of(cost).isFarOver()) {
+            return judged;
+        }
+        try (RunnerFactory runners = resources.runners(listener)) {
+            LineMeasurement lines = new LineMeasurement(runners.byPath(plan, /* wholeRun= */ false), Owners.standard());
+            return judged.withLines(lines.withSome(
+                    cost,
+                    LineMeasurement.ownCode(cost.runs()),
+                    cost.messages().orElseThrow().select(blamed)));
+        } catch (LaunchException _) {
+            // the lines of all messages name the growth too, only less sharply
+            return judged;
+        }
     }
 
     /** Adds the lines of the cold start and the holders of a leak, if the verdict calls for them. */

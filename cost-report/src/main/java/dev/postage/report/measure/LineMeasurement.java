@@ -5,6 +5,7 @@ import dev.postage.report.code.classpath.ClassFiles;
 import dev.postage.report.code.classpath.SourceMatcher;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
+import dev.postage.report.cost.MessageCosts;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.lines.CallSites;
@@ -23,6 +24,7 @@ import dev.postage.report.runs.MethodEntries;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.SteadyMessages.Selection;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -127,6 +129,20 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
         }
     }
 
+    /** Adds the lines of some messages to those that the cost has. If the run fails, it has only those. */
+    LineCosts withSome(Cost cost, List<String> classes, Selection only) throws InterruptedException {
+        try {
+            long larger = cost.runs().upper().n();
+            Run run = runs.withOneDate(() -> runs.runByLine(larger, classes, larger / 2, only));
+            boolean marked = runs.plan().hasDeliveryPoint()
+                    || run.activity().iterations().isPresent();
+            return marked ? cost.lines().withSomeMessages(MethodEntries.removedFrom(afterWarmUp(run))) : cost.lines();
+        } catch (LaunchException e) {
+            runs.listener().warning("The source lines of single messages could not be measured: " + e.getMessage());
+            return cost.lines();
+        }
+    }
+
     private void warnIfRough(Cost cost, CallTree tree) {
         Extrapolation whole = Extrapolation.of(cost);
         List<String> rough = cost.metrics().stream()
@@ -164,7 +180,9 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
         Extrapolation whole = new Extrapolation(steady, deliveries);
         // the largest size decides, because the runs of all sizes add up
         boolean takesMinutes = Extrapolation.of(cost).isFarOver();
-        for (long few : whole.shorterLengths()) {
+        // a few messages of a mix would miss the lines of the rare ones
+        boolean mixed = cost.messages().filter(MessageCosts::areMixed).isPresent();
+        for (long few : mixed && !takesMinutes ? List.<Long>of() : whole.shorterLengths()) {
             CallTree scaled;
             try {
                 scaled = difference(few, 2 * few, classes).map((_, counts) -> whole.scaled(counts, few));

@@ -5,6 +5,7 @@ import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.measure.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
@@ -22,8 +23,8 @@ import java.util.stream.Stream;
 record MissingLiveMemory(List<RunSet> measurements) implements RunStrategy {
 
     /**
-     * Whether the verdict may depend on the retained memory that a cost lacks. With a baseline, that is only so if the counts have
-     * changed: code that executes and allocates exactly what it did before is taken to retain the same.
+     * Whether the verdict may depend on the retained memory that a cost lacks. With a baseline, that is only so if
+     * the counts or the program have changed: code can run exactly the same instructions, and still keep more.
      *
      * @param recording whether the cost may become a baseline
      */
@@ -61,7 +62,10 @@ record MissingLiveMemory(List<RunSet> measurements) implements RunStrategy {
         if (saved.isEmpty() || !hasRetained(saved.get().figures().metrics())) {
             return false;
         }
-        return !saved.get().figures().steady().retaining(List.of()).equals(now);
+        PlatformChange change = new PlatformChange(
+                saved.get().fingerprint(), judged.cost().runs().fingerprint());
+        return !change.hasSameProgram()
+                || !saved.get().figures().steady().retaining(List.of()).equals(now);
     }
 
     private static boolean hasRetained(List<MetricId> metrics) {

@@ -8,6 +8,7 @@ import dev.postage.report.measure.runner.ScenarioRunner;
 import dev.postage.report.measure.runner.ScenarioRunner.Expected;
 import dev.postage.report.measure.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.Run;
+import dev.postage.report.runs.SteadyMessages.Selection;
 import java.util.List;
 
 /** Runs one scenario and notifies a listener when each run begins and ends. */
@@ -46,8 +47,18 @@ record NotifyingRunner(ScenarioRunner runner, ScenarioPlan plan, Listener listen
      * @throws LaunchException if the run fails
      */
     Run runByLine(long deliveries, List<String> classes, long warmUp) throws LaunchException, InterruptedException {
+        return runByLine(deliveries, classes, warmUp, Selection.NONE);
+    }
+
+    /**
+     * The same with only some of the messages after the warm-up.
+     *
+     * @throws LaunchException if the run fails
+     */
+    Run runByLine(long deliveries, List<String> classes, long warmUp, Selection only)
+            throws LaunchException, InterruptedException {
         listener.runBegins(subject(), deliveries);
-        Run run = runner.runByLine(plan, deliveries, classes, warmUp);
+        Run run = runner.runByLine(plan, deliveries, classes, warmUp, only);
         listener.runEnds(subject(), deliveries);
         return run;
     }
@@ -57,10 +68,10 @@ record NotifyingRunner(ScenarioRunner runner, ScenarioPlan plan, Listener listen
      *
      * @throws LaunchException if the run fails
      */
-    PeakMemory runForPeak(long deliveries, PeakMemory.Message message, List<String> classes)
+    PeakMemory runForPeak(long deliveries, PeakMemory.Message message, Selection further, List<String> classes)
             throws LaunchException, InterruptedException {
         listener.runBegins(subject(), deliveries);
-        PeakMemory peak = runner.runForPeak(plan, deliveries, message, classes);
+        PeakMemory peak = runner.runForPeak(plan, deliveries, message, further, classes);
         listener.runEnds(subject(), deliveries);
         return peak;
     }

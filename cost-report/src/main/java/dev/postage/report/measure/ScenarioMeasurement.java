@@ -16,9 +16,13 @@ import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.WorkloadReader;
 import dev.postage.report.measure.runner.RunObservations;
+import dev.postage.report.measure.runner.ScenarioRunner.Start;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.FailureKind;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.RareLeaks;
+import dev.postage.report.runs.RetainedMemory;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunMetadata;
@@ -160,7 +164,7 @@ record ScenarioMeasurement(
     }
 
     private Strategies strategies() throws LaunchException, InterruptedException {
-        return Strategies.of(BenchmarkRuns.chosen(request.series(), runs), planned);
+        return Strategies.of(ReplayRuns.chosen(BenchmarkRuns.chosen(request.series(), runs), runs), planned);
     }
 
     /**
@@ -194,9 +198,33 @@ record ScenarioMeasurement(
                 ? MissingLiveMemory.canAdd(judged)
                 : MissingLiveMemory.isNeeded(judged, series.confirmed());
         if (needsLiveMemory) {
-            return judged(execute(new MissingLiveMemory(measurements), new ArrayList<>()), further);
+            measurements = execute(new MissingLiveMemory(measurements), new ArrayList<>());
+            judged = judged(measurements, further);
         }
-        return judged;
+        Counts leaks = rareLeaks(judged.cost());
+        return leaks.equals(Counts.ZERO)
+                ? judged
+                : judged(measurements, cost -> further.apply(cost).retaining(leaks));
+    }
+
+    /** What few of the messages leave behind. It takes one more JVM if anything suggests such a leak. */
+    private Counts rareLeaks(Cost cost) throws InterruptedException {
+        if (!cost.repeatable()
+                || BenchmarkCase.isOne(planned.plan())
+                || RetainedMemory.labels(cost.runs()).isEmpty()) {
+            return Counts.ZERO;
+        }
+        RareLeaks leaks = new RareLeaks(cost.runs().lower(), cost.runs().upper());
+        try {
+            return leaks.areSuspected()
+                    ? leaks.confirmedBy(runs.run(new RunStrategy.Next(leaks.between(), Start.FRESH, true), List.of()))
+                    : Counts.ZERO;
+        } catch (LaunchException e) {
+            runs.listener()
+                    .warning(planned.scenario().name()
+                            + " may leak a few objects, but the run that would show it failed: " + e.getMessage());
+            return Counts.ZERO;
+        }
     }
 
     /** @param made the runs so far, to which the new ones are added */

@@ -6,6 +6,7 @@ import dev.postage.report.measure.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Run;
+import dev.postage.report.runs.SteadyMessages;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +36,35 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
         }
         CallTree smaller = runs.run(messages, Start.FRESH).activity().paths().measured(shape.byThread());
         return difference(messages, smaller, runs.run(2 * messages, Start.FRESH));
+    }
+
+    /**
+     * The tree of the messages of one kind.
+     *
+     * @param counted a run of 2N messages, which shows their kinds
+     * @throws LaunchException if a run fails, or if there is no such kind
+     */
+    RecordedTree ofKind(Run counted, String kind) throws LaunchException, InterruptedException {
+        Optional<SteadyMessages> messages = counted.activity().messages();
+        List<Integer> chosen =
+                messages.map(all -> all.ofKind(Optional.of(kind))).orElse(List.of());
+        if (chosen.isEmpty()) {
+            List<String> kinds = messages.stream()
+                    .flatMap(all -> all.kinds().stream())
+                    .distinct()
+                    .sorted()
+                    .toList();
+            throw new LaunchException("no message of " + runs.plan().name() + " is of the kind '" + kind + "'. "
+                    + (kinds.isEmpty() ? "Its messages have no kinds" : "Use one of: " + String.join(", ", kinds)));
+        }
+        Run run = runs.runByLine(
+                counted.n(), List.of(), counted.n() / 2, messages.orElseThrow().select(chosen));
+        if (!runs.plan().hasDeliveryPoint() && run.activity().iterations().isEmpty()) {
+            throw new LaunchException(
+                    "the graph of one kind needs a delivery point. Name the handler with --delivery or 'delivery'");
+        }
+        CallTree tree = run.activity().paths().betweenMarks(shape.byThread()).without(CallPaths.LIMIT_REACHED);
+        return recorded(chosen.size(), run, tree, run.scope().work().isKnown());
     }
 
     /**

@@ -30,9 +30,15 @@ import java.util.Optional;
  *
  * @param sideBySide whether the runs of N and 2N are made at the same time
  * @param wholeCost whether a scenario with sizes is drawn with its constant and linear parts
+ * @param kind the only kind of message to draw; empty for all
  */
 public record CallTreeRun(
-        Session session, GraphSubject subject, TreeShape shape, boolean sideBySide, boolean wholeCost) {
+        Session session,
+        GraphSubject subject,
+        TreeShape shape,
+        boolean sideBySide,
+        boolean wholeCost,
+        Optional<String> kind) {
 
     /**
      * Measures and draws the tree.
@@ -53,6 +59,11 @@ public record CallTreeRun(
         }
         if (shape.wholeRun() && subject.plan().isService()) {
             throw new UsageException("a service only has call paths for its requests: leave out --whole-run");
+        }
+        if (kind.isPresent()
+                && (shape.wholeRun() || subject.plan().isService() || baseline.isPresent() || saveAs.isPresent())) {
+            throw new UsageException("--only cannot be combined with --whole-run, a service or a baseline."
+                    + " To compare one kind, write two .tree files and use --diff");
         }
         Optional<Long> count = messages.map(this::checked);
         Optional<StoredTree> saved = baseline.isPresent() ? Optional.of(read(baseline.get())) : Optional.empty();
@@ -107,6 +118,9 @@ public record CallTreeRun(
             saved.ifPresent(tree -> subject.messages().follow(tree.recorded().messages()));
             long messages =
                     given.isPresent() ? given.get() : checked(subject.messages().choose(engine, asSaved, progress));
+            if (kind.isPresent()) {
+                return engine.treeOfKind(plan, messages, kind.get(), shape, progress);
+            }
             SizedTrees.Meter meter = each -> sideBySide
                     ? engine.treeSideBySide(each, messages, shape, progress)
                     : engine.tree(each, messages, shape, progress);

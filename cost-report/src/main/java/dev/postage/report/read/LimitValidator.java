@@ -28,6 +28,12 @@ final class LimitValidator {
                     "needs the cost at several sizes, which a test suite does not have."
                             + " Use @MessageCost(sizes = ...) or postage count --sizes");
         }
+        if (measure.isOfSomeMessages()) {
+            throw new LimitException(
+                    text,
+                    "applies to the messages of a scenario. For a test or listener, write "
+                            + measure.id().displayName() + "<=VALUE, which limits its most expensive run");
+        }
         if (measure.phase() == Phase.RUN) {
             throw new LimitException(text, "applies to a whole program run. For a test or listener, leave out 'run.'");
         }

@@ -33,6 +33,7 @@ import java.util.Optional;
  * @param acceptances the causes of its growth, in a comparison of commits
  * @param changedLibraries after a breach, the changes to libraries that may have caused it, the likeliest first
  * @param peak present if the peak memory was measured
+ * @param singleMessages present if the messages differ, or could not be compared one by one
  */
 public record MetricDetails(
         Optional<PeerDetails> peers,
@@ -48,7 +49,8 @@ public record MetricDetails(
         @OmittedIfEmpty List<LargeGrowth> notices,
         @OmittedIfEmpty List<Acceptance> acceptances,
         @OmittedIfEmpty List<JarChange> changedLibraries,
-        Optional<PeakDetails> peak) {
+        Optional<PeakDetails> peak,
+        Optional<MessageDetails> singleMessages) {
 
     static MetricDetails of(Judged judged) {
         Figures figures = judged.cost().figures();
@@ -66,7 +68,8 @@ public record MetricDetails(
                 ScenarioNotices.notices(judged),
                 List.of(),
                 JarChanges.suspectsOfBreach(judged),
-                PeakDetails.of(judged.cost()));
+                PeakDetails.of(judged.cost()),
+                MessageDetails.of(judged));
     }
 
     MetricDetails with(List<Acceptance> causes) {
@@ -84,7 +87,8 @@ public record MetricDetails(
                 notices,
                 causes,
                 changedLibraries,
-                peak);
+                peak,
+                singleMessages);
     }
 
     static List<MetricId> metrics(List<Verdict.Obstacle.UnmeasuredMetric> unmeasured) {

@@ -61,6 +61,19 @@ public record Run(
         return new Run(n, whole, window, activity, scope.with(other, scope.coverage()), live);
     }
 
+    /** This run with the costs of its single messages. */
+    public Run with(SteadyMessages messages) {
+        ThreadActivity more = new ThreadActivity(
+                activity.totals(),
+                activity.paths(),
+                activity.handovers(),
+                activity.elsewhere(),
+                activity.peers(),
+                activity.iterations(),
+                Optional.of(messages));
+        return new Run(n, whole, window, more, scope, live);
+    }
+
     /** This run with the live memory of another JVM that handled as many deliveries, or with the reasons why that has none. */
     Run withLiveMemoryOf(Run other) {
         return new Run(n, whole, window, activity, scope.withUncountedMetricsOf(other.scope), other.live);
@@ -84,6 +97,7 @@ public record Run(
                 activity.handovers(),
                 UncountedMethods.NONE,
                 Peers.NONE,
+                Optional.empty(),
                 Optional.empty());
         return Optional.of(new Run(delivery, tally, Optional.of(start), known, scope, Optional.empty()));
     }

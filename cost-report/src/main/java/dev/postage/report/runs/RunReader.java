@@ -110,7 +110,8 @@ final class RunReader {
                 handovers(exit, window.isPresent()),
                 UncountedMethods.of(counts, exit, filter),
                 peers,
-                iterations());
+                iterations(),
+                Optional.empty());
         RunMetadata metadata = StoredMetadata.read(counts.fingerprint())
                 .observing(seen -> seen.withSocketOptions(peers.socketOptions()));
         RunScope scope = new RunScope(

@@ -139,6 +139,7 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
                 new TreeMap<>(),
                 UncountedMethods.NONE,
                 Peers.ofTotal(n, waited),
+                Optional.empty(),
                 Optional.empty());
         RunScope scope = process.scope().with(process.metadata().with(row), UncountedRuns.coverage(row, rounds));
         Optional<LiveMemory> live = row.isTotal() ? process.live() : Optional.empty();

@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * @param elsewhere the methods of the threads that are not selected, over the whole run
  * @param peers the measured time that the selected threads waited for peers
  * @param iterations empty with a delivery point, and if the agent found no loop
+ * @param messages empty if the agent could not tell single messages apart
  */
 public record ThreadActivity(
         SortedMap<String, ThreadTotals> totals,
@@ -22,7 +23,8 @@ public record ThreadActivity(
         SortedMap<Long, Handovers> handovers,
         UncountedMethods elsewhere,
         Peers peers,
-        Optional<LoopIterations> iterations) {
+        Optional<LoopIterations> iterations,
+        Optional<SteadyMessages> messages) {
 
     public ThreadActivity {
         totals = Collections.unmodifiableSortedMap(new TreeMap<>(totals));

@@ -13,6 +13,7 @@ import java.util.TreeSet;
  * Digests of the work that a program was given, which show whether two measurements can be compared.
  *
  * @param digests by input: the position of an argument from 1, {@code -DNAME}, {@code $NAME}, {@link #STANDARD_INPUT},
+ * {@link #REPLAY},
  *     {@link #LOAD} or {@link #LOAD_FILES}. Empty if they were not recorded
  * @param files the name of the file behind some inputs, for messages. They are never stored
  */
@@ -27,6 +28,7 @@ public record Workload(SortedMap<String, String> digests, Map<String, String> fi
 
     public static final String STANDARD_INPUT = "stdin";
 
+    public static final String REPLAY = "replay";
     public static final String LOAD = "load";
 
     /** The files that a service's load command names. */
@@ -81,6 +83,7 @@ public record Workload(SortedMap<String, String> digests, Map<String, String> fi
     private String describe(String input) {
         String name = switch (input) {
             case STANDARD_INPUT -> "standard input";
+            case REPLAY -> "the replayed input";
             case LOAD -> "the load command";
             case LOAD_FILES -> "the files of the load command";
             default -> Character.isDigit(input.charAt(0)) ? "argument " + input : input;

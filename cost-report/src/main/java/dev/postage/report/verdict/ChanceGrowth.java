@@ -105,6 +105,7 @@ final class ChanceGrowth {
         long excess = before.highest(measure).difference() / MOST_EXCESS_DIVISOR;
         // the other default limits allow for the spread already
         boolean strict = check.hasDefaultLimit()
+                && !measure.isOfSomeMessages()
                 && check.limit().bound() instanceof Bound.Growth
                 && !DefaultLimits.isLenient(check.limit())
                 && cost.scenario().expectation() == Expectation.OPEN

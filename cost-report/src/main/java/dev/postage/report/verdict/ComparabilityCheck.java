@@ -7,7 +7,6 @@ import dev.postage.report.baseline.Recorded.CoverageSize;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.size.Scaling;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
@@ -74,6 +73,9 @@ final class ComparabilityCheck {
         if (!cost.metrics().contains(metric)) {
             return Optional.of(UnmeasuredMetric.of(metric, cost.uncountedMetrics()));
         }
+        if (limit.measure().isOfSomeMessages()) {
+            return MessageLimits.obstacle(limit, recorded, cost);
+        }
         if (ComplexityLimits.lacksSizes(limit, cost)) {
             return Optional.of(new UnmeasuredMetric(
                     metric.label(), false, Optional.of(ComplexityLimits.NEEDS_SIZES), /* lacksSizes= */ true));
@@ -132,7 +134,7 @@ final class ComparabilityCheck {
 
     /** Why a limit on the cold start or the whole run cannot be checked; empty if no uncounted code affects it. */
     static Optional<Obstacle> uncountedOneTimeWork(Limit limit, Optional<Recorded> recorded, Cost cost) {
-        if (limit.measure().phase() == Phase.STEADY) {
+        if (!limit.measure().isOfWholeRun()) {
             return Optional.empty();
         }
         String label = limit.measure().label();

@@ -12,8 +12,11 @@ import dev.postage.report.cost.lines.CallGrowth;
 import dev.postage.report.cost.lines.CallTrees;
 import dev.postage.report.cost.lines.LineGrowth;
 import dev.postage.report.cost.lines.MeasuredLine;
+import dev.postage.report.cost.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Items;
+import dev.postage.report.runs.Libraries;
 import dev.postage.report.runs.LineCost;
 import dev.postage.report.runs.RetainedMemory;
 import dev.postage.report.runs.SourceNames;
@@ -111,13 +114,30 @@ final class CulpritSearch {
     private Culprits inLines() {
         Optional<Recorded> baseline =
                 ScenarioOnPlatform.of(judged).map(ScenarioOnPlatform::baseline).or(judged::comparable);
-        if (baseline.isPresent() && hasComparableLines(baseline.get())) {
+        // the messages above a fixed limit may always have been there
+        int blamed = MessageLimits.blamed(judged).size();
+        boolean fixed = blamed > 0
+                && judged.checks().stream()
+                        .filter(LimitCheck::fails)
+                        .allMatch(check -> !check.limit().needsBaseline());
+        if (baseline.isPresent() && hasComparableLines(baseline.get()) && !fixed) {
             boolean leakInService =
                     broken.isEmpty() && judged.cost().serviceRow().isPresent();
             Culprits grown = leakInService ? withNewActions(baseline.get()) : grown(baseline.get());
             if (!grown.lines().isEmpty() || grown.incomplete()) {
                 return grown;
             }
+        }
+        List<MeasuredLine> ofSome = judged.cost().lines().steady().ofSome();
+        if (blamed > 0 && !ofSome.isEmpty()) {
+            long messages = judged.cost().figures().messages();
+            return inSomeMessages(
+                    ofSome.stream()
+                            .map(line -> GrownLines.scaled(
+                                    line.cost(broken.getFirst()::of),
+                                    value -> Math.round((double) value * messages / blamed)))
+                            .toList(),
+                    false);
         }
         return new Culprits(broken.isEmpty() ? allocatingRetainedTypes() : costliest(), false, false);
     }
@@ -136,10 +156,25 @@ final class CulpritSearch {
         Counts total = cold.stream().map(line -> line.recorded().total()).reduce(Counts.ZERO, Counts::plus);
         ToDoubleFunction<Counts> share = shareOf(total, broken);
         Stream<LineCost> ranked = cold.stream()
+                .filter(line -> !isUnchanged(line))
                 .map(line -> line.cost(share))
                 .sorted(Comparator.comparing((LineCost line) -> !matchesColdGrowth(line))
                         .thenComparingDouble(line -> -share.applyAsDouble(line.counts())));
         return new Culprits(first(ranked, share), false, false, true);
+    }
+
+    /** Whether the baseline has the same line and the same libraries, so that nothing suggests that it has grown. */
+    private boolean isUnchanged(MeasuredLine line) {
+        RecordedLine now = line.recorded();
+        Fingerprint conditions = judged.cost().runs().fingerprint();
+        return judged.comparable().stream()
+                .filter(before -> Libraries.versions(before.fingerprint()).equals(Libraries.versions(conditions)))
+                // a line that costs more than the whole start did has certainly grown
+                .filter(before -> broken.getFirst().of(now.total())
+                        <= broken.getFirst().of(before.figures().cold()))
+                .flatMap(before -> before.breakdown().lines().stream())
+                .anyMatch(
+                        old -> old.method().equals(now.method()) && old.digest().equals(now.digest()));
     }
 
     private boolean matchesColdGrowth(LineCost line) {
@@ -160,13 +195,29 @@ final class CulpritSearch {
         List<MetricId> ranked = comparable.isEmpty() ? List.of(Metric.INSTRUCTIONS, Metric.BLOCKS) : comparable;
         Counts growth = judged.cost().figures().steady().minus(before.figures().steady());
         ToDoubleFunction<Counts> share = shareOf(growth, ranked);
-        List<LineCost> all = LineGrowth.between(before.breakdown().lines(), lines, share);
+        int blamed = MessageLimits.blamed(judged).size();
+        if (blamed > 0) {
+            List<LineCost> inAll = GrownLines.since(before, judged.cost(), ranked.getFirst()::of);
+            return inSomeMessages(GrownLines.inSomeMessages(inAll, judged.cost(), ranked.getFirst(), blamed), true);
+        }
+        List<LineCost> all = GrownLines.since(before, judged.cost(), share);
 
         List<String> labels = shared.stream().map(MetricId::label).toList();
         List<LineCost> named = first(all.stream(), share).stream()
                 .map(line -> line.retaining(labels))
                 .toList();
         return new Culprits(named, true, missesMost(all, growth, comparable));
+    }
+
+    /** The amounts are those of one of the messages that have broken the limit. */
+    private Culprits inSomeMessages(List<LineCost> all, boolean compared) {
+        List<LineCost> ranked = all.stream()
+                .sorted(Comparator.comparingLong(line -> -broken.getFirst().of(line.counts())))
+                .toList();
+        Counts total = ranked.stream().map(LineCost::counts).reduce(Counts.ZERO, Counts::plus);
+        List<String> labels = broken.stream().map(MetricId::label).toList();
+        List<LineCost> named = first(ranked.stream(), shareOf(total, broken.subList(0, 1)));
+        return new Culprits(named.stream().map(line -> line.retaining(labels)).toList(), compared, false);
     }
 
     /** Keeping an object takes far less work than a service's other lines vary by, so only new calls and allocations are suspects. */

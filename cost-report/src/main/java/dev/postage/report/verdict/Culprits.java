@@ -56,9 +56,8 @@ public record Culprits(List<LineCost> lines, boolean compared, boolean incomplet
                 .map(check -> check.limit().measure())
                 .filter(measure -> (measure.phase() == Phase.COLD) == cold)
                 .map(Measure::id)
-                .filter(metric -> !metric.type().isMeasured())
                 .filter(metric ->
-                        !metric.type().isBackground() && !metric.type().isPeak())
+                        metric.type().belongsToMethods() || metric.type().isRetained())
                 .distinct()
                 .toList();
     }

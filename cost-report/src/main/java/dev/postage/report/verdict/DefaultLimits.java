@@ -43,6 +43,8 @@ final class DefaultLimits {
                 }
             } else if (WaitLimits.grewRepeatably(metric, baseline, cost)) {
                 limits.add(WaitLimits.strict(metric));
+            } else if (leaksRarely(limit, baseline, cost)) {
+                limits.add(new DefaultLimit(metric, BigDecimal.ZERO, BigDecimal.ZERO));
             } else if (isReliable(metric, baseline, now)) {
                 limits.add(limit);
             }
@@ -57,6 +59,22 @@ final class DefaultLimits {
                 && cost.uncountedMetrics().containsKey(metric.label())
                 && PlatformChange.between(baseline.fingerprint(), cost.runs().fingerprint())
                         .isEmpty();
+    }
+
+    /**
+     * Whether exact counts show a new leak below the floor of its limit, which is only there for counts that vary.
+     * Another release may not have looked for such a leak.
+     */
+    private static boolean leaksRarely(DefaultLimit limit, Recorded baseline, Cost cost) {
+        MetricId metric = limit.metric();
+        Amount lowest = cost.lowest(Measure.steady(metric));
+        return metric.type() == MetricType.RETAINED_OBJECTS
+                && lowest.difference() > 0
+                && Severity.value(lowest).compareTo(limit.floor()) <= 0
+                && baseline.highest(Measure.steady(metric)).difference() == 0
+                && cost.repeatable()
+                && !baseline.spread().affectsExactness()
+                && !baseline.isFromOtherRelease(cost.runs().fingerprint());
     }
 
     private static boolean isReliable(MetricId metric, Recorded before, Recorded now) {

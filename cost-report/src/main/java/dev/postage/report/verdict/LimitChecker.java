@@ -32,6 +32,9 @@ final class LimitChecker {
         if (limit.complexity().isPresent()) {
             return ComplexityLimits.check(limit, cost, comparable);
         }
+        if (limit.measure().isOfSomeMessages()) {
+            return MessageLimits.check(limit, cost, comparable);
+        }
         Measure measure = limit.measure();
         Amount actual = cost.figures().amount(measure);
         Optional<Amount> before = comparable.map(recorded -> recorded.figures().amount(measure));

@@ -52,8 +52,10 @@ final class LimitParser {
 
     /** Skips a metric's argument, so that the colons of a mistaken {@code Class::method} do not end the scenario's name. */
     private static int beforeArgument(String text, int operator) {
-        int open = text.lastIndexOf('(', operator);
-        return open >= 0 && text.substring(0, operator).strip().endsWith(")") ? open : operator;
+        int kind = text.lastIndexOf('[', operator);
+        int end = kind >= 0 && text.substring(0, operator).strip().endsWith("]") ? kind : operator;
+        int open = text.lastIndexOf('(', end);
+        return open >= 0 && text.substring(0, end).strip().endsWith(")") ? open : end;
     }
 
     Limit limit() throws LimitException {
@@ -75,6 +77,9 @@ final class LimitParser {
     }
 
     private Limit onComplexity(Measure measure, Complexity worst) throws LimitException {
+        if (measure.kind().isPresent()) {
+            throw failure(start, "only the mean of all messages has a complexity class: leave out the kind");
+        }
         if (measure.phase() != Phase.STEADY) {
             throw failure(
                     start,
@@ -92,17 +97,23 @@ final class LimitParser {
 
     private static String unknown(String label) {
         int dot = label.indexOf('.');
-        return Spelling.nearest(label.substring(0, Math.max(0, dot)), List.of("cold", "run"))
+        return Spelling.nearest(label.substring(0, Math.max(0, dot)), List.of("cold", "run", "max"))
                 .map(phase -> phase + label.substring(dot))
                 .filter(meant -> Measure.labelled(meant).isPresent())
                 .map(meant -> "unknown metric '" + label + "': use " + meant)
-                .orElseGet(() -> MetricId.unknown(label.replaceFirst("^(cold|run)\\.", ""))
+                .orElseGet(() -> MetricId.unknown(label.replaceFirst("^(cold|run|max)\\.", ""))
                         + "; prefix it with 'cold.' or 'run.' for a whole run");
     }
 
     private Measure measure(String label) throws LimitException {
         Measure measure = Measure.labelled(label).orElseThrow(() -> failure(start, unknown(label)));
-        if (measure.phase() != Phase.STEADY && !measure.id().type().coversWholeRuns()) {
+        if (measure.isOfSomeMessages() && !measure.id().type().coversWholeRuns()) {
+            throw failure(
+                    start,
+                    measure.id().label() + " is only known for all messages together: write "
+                            + measure.id().label() + "<=VALUE");
+        }
+        if (measure.isOfWholeRun() && !measure.id().type().coversWholeRuns()) {
             throw failure(
                     start,
                     measure.id().label() + " is only measured per message: leave out '"
@@ -118,7 +129,7 @@ final class LimitParser {
             return growth(growth, valueStart, measure);
         }
         BigDecimal number = number(value, measure).orElseThrow(() -> malformed(valueStart, measure));
-        if (measure.phase() != Phase.STEADY && value.contains(".")) {
+        if (measure.isOfWholeRun() && value.contains(".")) {
             throw failure(
                     valueStart,
                     "'" + value + "' is not a whole number: "

@@ -39,9 +39,11 @@ record ScenarioLimits(
         Optional<Recorded> comparable =
                 platform.map(ScenarioOnPlatform::baseline).or(() -> saved);
         List<LimitCheck> stated = stated(comparable, platform.map(ScenarioOnPlatform::share));
-        List<LimitCheck> checks = withDefaults && comparable.isPresent()
-                ? ComplexityLimits.withDefaults(stated, comparable.get(), cost)
-                : stated;
+        List<LimitCheck> checks = stated;
+        if (withDefaults && comparable.isPresent()) {
+            checks = new ArrayList<>(ComplexityLimits.withDefaults(stated, comparable.get(), cost));
+            checks.addAll(MessageLimits.brokenDefaults(stated, comparable.get(), cost));
+        }
         List<Measure> unknown = saved.isPresent() ? UnknownValues.of(saved.get(), cost, checks) : List.of();
         if (!unknown.isEmpty()) {
             obstacles.add(new Verdict.Obstacle.OutdatedBaseline(unknown));
@@ -75,6 +77,8 @@ record ScenarioLimits(
         return chosen.applied().stream()
                 .filter(limit -> cost.metrics().contains(limit.metric()))
                 .filter(limit -> !ComplexityLimits.lacksSizes(limit, cost))
+                .filter(limit -> !limit.measure().isOfSomeMessages()
+                        || MessageLimits.obstacle(limit, comparable, cost).isEmpty())
                 .filter(limit -> ComparabilityCheck.uncountedOneTimeWork(limit, comparable, cost)
                         .isEmpty())
                 .map(limit -> LimitChecker.check(limit, cost, comparable.filter(entry -> has(entry, limit)), platform))

@@ -182,7 +182,7 @@ public final class ScenarioOnPlatform {
     }
 
     /** What the baseline's code would cost on this platform. Its methods and types stay as they were saved. */
-    Recorded baseline() {
+    public Recorded baseline() {
         return before.shiftedBy(share.explained()).withLines(share.lines());
     }
 

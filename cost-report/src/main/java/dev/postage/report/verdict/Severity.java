@@ -1,6 +1,7 @@
 package dev.postage.report.verdict;
 
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
@@ -16,20 +17,11 @@ import java.util.Optional;
 
 /**
  * Ranks broken limits by what they cost the user. A worse complexity, a leak, more queries, threads and waits come
- * first. Otherwise the work does, unless it has grown too little to explain another metric.
+ * first. The others follow by the time that their growth adds.
  */
 public final class Severity {
     /** Replaces a divisor of zero, so that growth from nothing ranks first. */
     private static final BigDecimal TINY = new BigDecimal("1e-12");
-
-    /** The work explains a metric that grew by up to this many times its own percentage. */
-    private static final BigDecimal FOLLOWS = BigDecimal.valueOf(3);
-
-    /** Work that grew by this factor also explains locks, objects, new metrics, and any other up to ten times its factor. */
-    private static final BigDecimal MUCH_MORE = new BigDecimal("1.5");
-
-    /** About what an allocation and a short constructor take. */
-    private static final BigDecimal INSTRUCTIONS_PER_OBJECT = BigDecimal.valueOf(20);
 
     private static final List<MetricType> MOST_COSTLY = List.of(
             MetricType.RETAINED_DIRECT,
@@ -54,7 +46,7 @@ public final class Severity {
 
     /** The worst first, and instructions second at the latest. Of two limits on one measure, the stricter comes first. */
     public static List<LimitCheck> ranked(List<LimitCheck> broken) {
-        Optional<LimitCheck> work = work(broken);
+
         List<LimitCheck> ranked = new ArrayList<>(broken);
         ranked.sort(Comparator.comparing(Severity::complexity)
                 .reversed()
@@ -63,10 +55,7 @@ public final class Severity {
                 .thenComparing(check -> check.hasDefaultLimit()
                         || !MOST_COSTLY.contains(check.metric().type()))
                 .thenComparingInt(check -> rank(check.metric()))
-                .thenComparing(
-                        check -> work.filter(base -> outgrows(check, base)).isEmpty())
-                .thenComparing(check -> !work.map(LimitCheck::metric).equals(Optional.of(check.metric())))
-                .thenComparing(Severity::followsFromOthers)
+                .thenComparing(check -> addedTime(check).negate())
                 .thenComparing(check -> factorOf(check).negate())
                 .thenComparing(check -> check.metric().type())
                 .thenComparing(check -> check.metric().label())
@@ -80,7 +69,8 @@ public final class Severity {
 
     /** The place of a metric among leaks, queries and waits. All other metrics share the last place. */
     public static int rank(MetricId metric) {
-        int index = MOST_COSTLY.indexOf(metric.type());
+        MetricId counted = metric.type().isBackground() ? BackgroundCost.counterpart(metric) : metric;
+        int index = MOST_COSTLY.indexOf(counted.type());
         return index < 0 ? MOST_COSTLY.size() : index;
     }
 
@@ -90,35 +80,23 @@ public final class Severity {
                 .orElse(BigDecimal.ONE);
     }
 
-    /** The instructions, unless they are merely those that allocate the new objects. */
-    private static Optional<LimitCheck> work(List<LimitCheck> broken) {
-        Optional<LimitCheck> objects = amountOf(Metric.BLOCKS, broken);
-        return amountOf(Metric.INSTRUCTIONS, broken)
-                .filter(check -> objects.isEmpty()
-                        || added(check).compareTo(added(objects.get()).multiply(INSTRUCTIONS_PER_OBJECT)) > 0)
-                .or(() -> objects);
-    }
-
-    private static boolean outgrows(LimitCheck check, LimitCheck work) {
-        MetricType type = check.metric().type();
-        boolean onLocks = type == MetricType.LOCKS_SHARED || type == MetricType.LOCKS_INSTRUCTIONS;
-        if (work.metric() == Metric.INSTRUCTIONS && factorOf(work).compareTo(MUCH_MORE) >= 0) {
-            return !onLocks
-                    && type != MetricType.OBJECTS
-                    && !isNew(check)
-                    && factorOf(check).compareTo(factorOf(work).movePointRight(1)) > 0;
-        }
-        if (work.metric() == Metric.INSTRUCTIONS && type == MetricType.LOCKS_INSTRUCTIONS) {
-            return added(check).compareTo(added(work).multiply(FOLLOWS)) > 0;
-        }
-        BigDecimal explained = factorOf(work).subtract(BigDecimal.ONE).abs().multiply(FOLLOWS);
-        return !(isNew(work) && followsFromOthers(check))
-                && factorOf(check).subtract(BigDecimal.ONE).compareTo(explained) > 0;
-    }
-
-    private static boolean followsFromOthers(LimitCheck check) {
-        MetricType type = check.metric().type();
-        return type == MetricType.BYTES || type == MetricType.LOCKS_INSTRUCTIONS || type.isTime();
+    /**
+     * A rough price of the growth, in the time of one instruction. The estimate of time is the sum of such prices, and
+     * names no cause, so it comes last.
+     */
+    private static BigDecimal addedTime(LimitCheck check) {
+        double price = switch (check.metric().type()) {
+            case TIME -> 0;
+            case BYTES, PEAK_BYTES, BACKGROUND_BYTES, BYTES_COPIED, BYTES_PROCESSED -> 0.125;
+            // other threads have to wait for these, but they are among the instructions already
+            case LOCKS_INSTRUCTIONS -> 0.3;
+            case OBJECTS -> 20;
+            case LOCKS, LOCKS_SHARED, LOCKS_READ, NATIVE_CALLS -> 100;
+            case EXCEPTIONS, HANDOFFS, SOCKET_WRITES, FILE_WRITES, FILE_READS, FILE_OPERATIONS -> 10_000;
+            case CLASSES -> 100_000;
+            default -> 1;
+        };
+        return BigDecimal.valueOf(price).multiply(added(check));
     }
 
     private static Optional<LimitCheck> amountOf(MetricId metric, List<LimitCheck> checks) {
@@ -126,10 +104,6 @@ public final class Severity {
                 .filter(check ->
                         check.classes().isEmpty() && check.limit().measure().equals(Measure.steady(metric)))
                 .findFirst();
-    }
-
-    private static boolean isNew(LimitCheck check) {
-        return check.before().filter(before -> before.difference() <= 0).isPresent();
     }
 
     private static Complexity complexity(LimitCheck check) {

@@ -22,7 +22,7 @@ final class EntryMigrationTest {
     void addsTheDefaultLimitsThatAnEarlierEntryLacksAndKeepsItsOwn() throws Exception {
         assertThat(entry(EARLIER, LIMITS).defaultLimits())
                 .extracting(DefaultLimit::text)
-                .containsExactly("instructions<=+50%", "objects<=+0%", "bytes<=+10%+256");
+                .containsExactly("instructions<=+50%", "objects<=+2%", "bytes<=+10%+256");
         assertThat(entry(TODAY, LIMITS).defaultLimits())
                 .extracting(DefaultLimit::text)
                 .containsExactly("instructions<=+50%");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A baseline states which metrics were measured and which default limits apply. */
 final class MetricsAndLimitsTest {
-    private static final String TODAY = "limits instructions<=+5% objects<=+0% bytes<=+10%+256";
+    private static final String TODAY = "limits instructions<=+5% objects<=+2% bytes<=+10%+256";
     private static final String CALLS = "calls(a.B.C#<init>)";
     private static final String ENTRIES = """
             baseline-version 4
@@ -110,7 +110,7 @@ final class MetricsAndLimitsTest {
 
     @Test
     void onlyTheRenewedScenarioGetsTheCurrentDefaults() throws Exception {
-        Baselines baselines = savedWith("limits instructions<=+9% objects<=+0%");
+        Baselines baselines = savedWith("limits instructions<=+9% objects<=+2%");
 
         Path file = baselines.write(BaselineFile.of("main", List.of(cost("other", consumer(1, 1, 16))))
                 .keeping(baselines.read("main")));
@@ -123,7 +123,7 @@ final class MetricsAndLimitsTest {
                         "scenario raw",
                         "  limits instructions<=+9%",
                         "all scenarios",
-                        "  limits objects<=+0%");
+                        "  limits objects<=+2%");
     }
 
     /** Two scenarios, as a release with other default limits would have saved them. */

@@ -151,8 +151,8 @@ final class OldVersionsTest {
     }
 
     private static void assertDefaultLimits(BaselineFile file) throws RunException {
-        // objects vary by one in the file of version 2, which is tolerated once more
-        int moreObjects = file.name().equals("version-2") ? 2 : 1;
+        // more than 2 %, and than the variation by one in the file of version 2
+        int moreObjects = 5;
         assertThat(verdict(file, 104, 0, 200)).isInstanceOf(Verdict.Pass.class);
         assertThat(verdict(file, 100, 0, 1_000)).isInstanceOf(Verdict.Breach.class);
         assertThat(verdict(file, 106, 0, 0)).isInstanceOf(Verdict.Breach.class);

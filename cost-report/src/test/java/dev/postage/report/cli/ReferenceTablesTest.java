@@ -59,6 +59,7 @@ final class ReferenceTablesTest {
      * the option's name, with a command before it if the text only applies there.
      */
     private static final Map<String, String> EXPLAINED_ELSEWHERE = byKey("""
+            --accept: [Accept](../accept.md) the causes that fail.
             --all-benchmarks: Lift the budget for [benchmarks](benchmarks.md).
             --at: The [number of messages](commands.md#the-number-of-messages) in each run. Default: 1,1000,2000.
             --base: Compare the project with this commit.
@@ -98,12 +99,16 @@ final class ReferenceTablesTest {
             --prove: [Prove](exactness.md) that the counts are exact.
             --ratchet: Give [exit code 5](commands.md#exit-codes) for an improvement.
             --ready: What to [wait for](configuration.md#a-service) before the load.
+            --replay: [Replay](../replay.md) these messages.
             --require-checked: Require every changed method to be [checked](rules.md).
             --save-baseline: Save the costs as this baseline.
             --scenario: Measure only these scenarios.
             --shard: Compare one [shard](compare.md#shards).
             --sizes: Measure at these [sizes](../sizes.md).
             --strict: Use the [strict gate](rules.md).
+            check --strict: Fail on one more object.
+            count --strict: Fail on one more object.
+            init --strict: Also write fixed limits, and fail on one more object.
             --tests: Measure only the project's tests.
             --timed: Also [time](benchmarks.md) the program.
             --varies: Accept [counts that vary](exactness.md).

@@ -178,7 +178,7 @@ final class BenchmarksIT {
     void writesAConfigurationWithLimitsForEachCase() throws Exception {
         JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
         project.compile(ARRAYS.formatted(""), "");
-        project.run("init", "fills").ends(0);
+        project.run("init --strict", "fills").ends(0);
         Path file = folder.resolve("postage.yaml");
         assertThat(file)
                 .content()

@@ -21,7 +21,7 @@ final class GainIT {
     void aGainIsExplainedByItsLineAndOffersTighterLimits() throws IOException {
         EditedOrders orders = new EditedOrders(folder);
         orders.build(SLOW);
-        run(command("init"));
+        run(command("init --strict"));
         assertThat(run("check", "--lines", "--metric", "objects").out())
                 .containsSubsequence("by share of objects", "Orders.java:15", "Orders.java:13");
 

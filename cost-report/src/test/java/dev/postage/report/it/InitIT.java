@@ -22,7 +22,19 @@ final class InitIT {
     @Test
     void writesLimitsThatHoldAndBreakWithOneMoreObject() throws Exception {
         String[] words = {
-            "init", "--at", "1,4,8", "--delivery", NAME + "#handle", "--", "-cp", CLASSES, NAME, "10", "1", "{n}"
+            "init",
+            "--strict",
+            "--at",
+            "1,4,8",
+            "--delivery",
+            NAME + "#handle",
+            "--",
+            "-cp",
+            CLASSES,
+            NAME,
+            "10",
+            "1",
+            "{n}"
         };
         CommandLineRun.of(folder, words).ends(0);
         Path file = folder.resolve("postage.yaml");

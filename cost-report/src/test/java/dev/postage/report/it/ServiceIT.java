@@ -112,7 +112,8 @@ final class ServiceIT {
 
     @Test
     void comparesTwoCommitsWithTheConfigurationThatInitWrites() throws Exception {
-        run("init", BookService.LOAD, "--ready", "Open for business").ends(0);
+        run("init", BookService.LOAD, "--strict", "--ready", "Open for business")
+                .ends(0);
         assertThat(folder.resolve("postage.yaml"))
                 .content()
                 .contains("retained.objects<=0.5", "\"POST /orders\":", "/orders?[1-{n}]");

@@ -103,6 +103,6 @@ final class VaryingGateIT {
         Measurement heavier = efforts.count(AT, "chance", 2, "--delivery", POINT);
         assertThat(heavier.judged(folder, judged).ends(3).out())
                 .containsOnlyOnce("  default\n")
-                .contains("objects<=+0%");
+                .contains("objects<=+2%");
     }
 }

@@ -13,6 +13,7 @@ import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
+import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
@@ -44,11 +45,17 @@ final class MissingLiveMemoryTest {
     }
 
     @Test
-    void isNeededAgainstABaselineOnlyIfTheCountsHaveChanged() throws RunException {
+    void isNeededAgainstABaselineOnlyIfTheCountsOrTheProgramHaveChanged() throws RunException {
         Judge judge = judge(completed(runs(100)));
+        List<Run> others = runs(100).runs().stream()
+                .map(run -> run.withFingerprint(Map.of(PlatformChange.PROGRAM_DIGEST, "bbbb")))
+                .toList();
+        RunSet edited = RunSet.controlled(others, List.of(others.getLast()));
 
         assertThat(isNeeded(judge, 100, List.of())).isFalse();
         assertThat(isNeeded(judge, 101, List.of())).isTrue();
+        assertThat(MissingLiveMemory.isNeeded(judge.judge(cost(edited), List.of()), false))
+                .isTrue();
         assertThat(isNeeded(judge, 200, List.of())).isTrue();
         assertThat(isNeeded(judge(runs(100)), 101, List.of())).isFalse();
     }
@@ -103,6 +110,10 @@ final class MissingLiveMemoryTest {
     }
 
     private static Run run(long n, int instructions, Optional<LiveMemory> live) throws RunException {
-        return LiveRuns.run(consumer(instructions, 1, 16).counts(n), live);
+        return LiveRuns.run(
+                consumer(instructions, 1, 16)
+                        .fingerprint(PlatformChange.PROGRAM_DIGEST, "aaaa")
+                        .counts(n),
+                live);
     }
 }

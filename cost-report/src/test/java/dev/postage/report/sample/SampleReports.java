@@ -61,8 +61,13 @@ public final class SampleReports {
         Cost before = cost("raw", consumer(13_630, 52, 2_528));
         Cost batch = cost("batch", consumer(9_000, 40, 2_000));
         BaselineFile baseline = BaselineFile.of(
-                "main",
-                List.of(before, batch, cost("same", consumer(1, 1, 16)), cost("better", consumer(9_000, 30, 1_000))));
+                        "main",
+                        List.of(
+                                before,
+                                batch,
+                                cost("same", consumer(1, 1, 16)),
+                                cost("better", consumer(9_000, 30, 1_000))))
+                .strict();
         Judge judge = new Judge(
                 Optional.of(baseline),
                 List.of(ScopedLimit.parse("batch:instructions<=+0.02%"), ScopedLimit.parse("raw:bytes<=9000")));

@@ -67,7 +67,8 @@ public final class SampleTimings {
     }
 
     private static Result untimed() throws Exception {
-        BaselineFile baseline = BaselineFile.of("main", List.of(cost("raw", consumer(13_630, 52, 2_528))));
+        BaselineFile baseline = BaselineFile.of("main", List.of(cost("raw", consumer(13_630, 52, 2_528))))
+                .strict();
         Judge judge = new Judge(Optional.of(baseline), List.of());
         return Result.of(new Report(List.of(judge.judge(cost("raw", consumer(13_646, 53, 2_560)), List.of())), false));
     }

@@ -60,7 +60,8 @@ final class BuiltInVerdictTest {
         "locks.shared, 12, 13, true",
         "locks.instructions, 10, 400, false",
         "locks.instructions, 1000, 2500, true",
-        "exceptions, 0, 9, false",
+        "exceptions, 0, 1, true",
+        "exceptions, 8, 10, false",
         "native.calls, 0, 90, false",
         "bytes.copied, 0, 65536, false"
     })

@@ -80,7 +80,9 @@ final class CulpritSearchTest {
                 .lines();
 
         Culprits culprits = Culprits.of(judged.withLines(new LineCosts(
-                new SteadyLines(List.of(), Map.of(), Counts.ZERO, Map.of()), start.lines(), Optional.empty())));
+                new SteadyLines(List.of(), Map.of(), Counts.ZERO, Map.of(), List.of()),
+                start.lines(),
+                Optional.empty())));
 
         assertThat(culprits.cold()).isTrue();
         assertThat(culprits.lines()).map(LineCost::line).containsExactly(7, 41);

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.report.baseline.Baseline;
+import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
@@ -25,12 +26,15 @@ import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.SampleProgram;
+import dev.postage.report.sample.Samples;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class JudgeTest {
     private static final Scenario VARYING = Scenario.of("raw", Expectation.VARIES);
@@ -67,7 +71,7 @@ final class JudgeTest {
     }
 
     @Test
-    void oneMoreObjectPerMessageBreaksTheDefaultAndNamesItsMethod() throws Exception {
+    void oneMoreObjectPerMessageBreaksTheStrictDefaultAndNamesItsMethod() throws Exception {
         Judge judge = judge(List.of(), cost("raw", consumer(13_630, 52, 2_528)));
         Judged judged = judge.judge(cost("raw", consumer(13_632, 53, 2_560)), List.of());
         Verdict.Breach breach = (Verdict.Breach) judged.verdict();
@@ -267,5 +271,19 @@ final class JudgeTest {
         assertThat(breach.grown())
                 .extracting(growth -> growth.method().className())
                 .containsExactly("a.B0", "a.Allocating", "a.B1", "a.B2", "a.B3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1, true", "49, 50, true", "50, 51, false", "408, 416, false", "408, 417, true"})
+    void objectsMayGrowByTwoPerCent(long before, long now, boolean fails) throws Exception {
+        Judge judge = new Judge(Optional.of(BaselineFile.of("main", List.of(allocating(before)))), List.of());
+
+        assertThat(judge.judge(allocating(now), List.of()).verdict() instanceof Verdict.Breach)
+                .isEqualTo(fails);
+    }
+
+    private static Cost allocating(long objects) throws Exception {
+        long[] each = Samples.counts(1_000, objects, 16 * objects);
+        return cost("raw", new SampleProgram().method("shop.Till", "add", "()V", each, each));
     }
 }

@@ -16,9 +16,11 @@ import java.util.Optional;
 public final class Judging {
     private Judging() {}
 
+    /** With a strict baseline of these costs, if there are any, so that a single object makes a difference. */
     public static Judge judge(List<ScopedLimit> commandLine, Cost... recorded) {
-        Optional<BaselineFile> baseline =
-                recorded.length == 0 ? Optional.empty() : Optional.of(BaselineFile.of("main", List.of(recorded)));
+        Optional<BaselineFile> baseline = recorded.length == 0
+                ? Optional.empty()
+                : Optional.of(BaselineFile.of("main", List.of(recorded)).strict());
         return new Judge(baseline, commandLine);
     }
 

@@ -122,6 +122,7 @@ class MatchingWindowTest {
                         cost.diagnosis().uncountedCalls(),
                         cost.lines(),
                         cost.diagnosis().sizes(),
+                        Optional.empty(),
                         Optional.empty()));
     }
 }

@@ -61,7 +61,7 @@ final class OutlinedBaselineTest {
     void aLibraryThatGrowsIsNamedAsPackageAndTheProgramAsMethod() throws Exception {
         forgetDetails();
         SampleProgram more = program(13)
-                .method("com.rabbitmq.client.impl.Frame", "more", "()V", counts(0, 0, 0), counts(7, 1, 24))
+                .method("com.rabbitmq.client.impl.Frame", "more", "()V", counts(0, 0, 0), counts(7, 3, 48))
                 .method("dev.postage.fixtures.New", "more", "()V", counts(0, 0, 0), counts(5, 0, 0))
                 .method("org.another.library.New", "more", "()V", counts(0, 0, 0), counts(4, 0, 0));
         Judged judged = judged(more);
@@ -79,7 +79,7 @@ final class OutlinedBaselineTest {
                 .containsExactly(new MethodGrowth(
                         CLIENT,
                         new Counts(12_345_000, 61_000, 2_904_000),
-                        new Counts(12_352_000, 62_000, 2_928_000),
+                        new Counts(12_352_000, 64_000, 2_952_000),
                         Optional.empty()));
     }
 

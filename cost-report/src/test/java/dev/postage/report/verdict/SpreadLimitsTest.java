@@ -113,7 +113,10 @@ final class SpreadLimitsTest {
 
     private static Verdict upgraded(Cost before, Cost now, String... limits) throws LimitException {
         return BlockedTimeCheck.judgeCounts(
-                        Optional.of(BaselineFile.of("1.0", List.of(before))), now, Judging.limits(limits), List.of())
+                        Optional.of(BaselineFile.of("1.0", List.of(before)).strict()),
+                        now,
+                        Judging.limits(limits),
+                        List.of())
                 .verdict();
     }
 

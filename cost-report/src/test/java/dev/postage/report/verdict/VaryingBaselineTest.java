@@ -39,7 +39,8 @@ final class VaryingBaselineTest {
     @Test
     void onlyGrowthBeyondTheSpreadBreaksTheDefaultLimits(@TempDir Path folder) throws Exception {
         Baselines baselines = new Baselines(folder);
-        baselines.write(BaselineFile.of("main", List.of(withObjects(10, 12, 11))));
+        baselines.write(
+                BaselineFile.of("main", List.of(withObjects(10, 12, 11))).strict());
         Judge judge = new Judge(Optional.of(baselines.read("main")), List.of());
 
         assertThat(judge.needsSpread()).isTrue();
@@ -53,7 +54,8 @@ final class VaryingBaselineTest {
         BaselineFile renewed = BaselineFile.of("main", List.of(withObjects(10, 10, 10)))
                 .keeping(BaselineFile.of("main", List.of(withObjects(10))));
 
-        assertThat(outcomes(new Judge(Optional.of(renewed), List.of()).judge(withObjects(11, 11, 11), List.of())))
+        assertThat(outcomes(
+                        new Judge(Optional.of(renewed.strict()), List.of()).judge(withObjects(11, 11, 11), List.of())))
                 .containsExactly(HELD, BROKEN, HELD);
     }
 

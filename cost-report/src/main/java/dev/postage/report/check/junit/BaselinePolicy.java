@@ -4,7 +4,7 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Figures;
-import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.Measure;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
@@ -18,6 +18,7 @@ import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.ScenarioOnPlatform;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.Verdict;
+import dev.postage.report.verdict.accept.AcceptedGrowth;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -104,7 +105,7 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
                 && mode != TestMode.COMPARE
                 && test.limits().stream()
                         .map(Limit::measure)
-                        .allMatch(measure -> measure.phase() == Phase.STEADY
+                        .allMatch(measure -> measure.equals(Measure.steady(measure.id()))
                                 && !measure.id().type().isRetained());
     }
 
@@ -173,6 +174,20 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
         return switch (result) {
             case Failed _ -> TestOutcome.of(result, settings(entry), Optional.empty());
             case Judged judged -> {
+                Optional<AcceptedGrowth> growth =
+                        mode == TestMode.ACCEPT && entry.isPresent() && !isRenamed(entry.get())
+                                ? AcceptedGrowth.of(judged)
+                                : Optional.empty();
+                if (growth.isPresent()) {
+                    Path file = baselines.accept(test.baseline(), judged, growth.get());
+                    yield new TestOutcome(
+                            judge(judged.cost(), entry()),
+                            settings(entry),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.of(file),
+                            Optional.empty());
+                }
                 boolean passedAlone = judged.baseline().isEmpty() && judged.verdict() instanceof Verdict.Pass;
                 yield passedAlone && saves(entry) ? save(judged, entry, meter) : followRename(judged, entry, meter);
             }

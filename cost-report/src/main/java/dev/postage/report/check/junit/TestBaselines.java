@@ -3,7 +3,10 @@ package dev.postage.report.check.junit;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.check.accept.AcceptFiles;
 import dev.postage.report.files.LockFile;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.accept.AcceptedGrowth;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +30,7 @@ public final class TestBaselines {
      * @throws IOException if the baseline is damaged or cannot be read
      */
     Optional<TestEntry> entry(String baseline, String test) throws IOException {
-        return Optional.ofNullable(files.read(baseline).scenarios().get(test))
+        return Optional.ofNullable(withAccepted(baseline).scenarios().get(test))
                 .map(recorded -> new TestEntry(baseline, test, recorded));
     }
 
@@ -39,13 +42,26 @@ public final class TestBaselines {
     public List<TestEntry> entries(List<String> tests) throws IOException {
         List<TestEntry> entries = new ArrayList<>();
         for (String baseline : tests.isEmpty() ? List.<String>of() : files.names()) {
-            files.read(baseline).scenarios().forEach((test, recorded) -> {
+            withAccepted(baseline).scenarios().forEach((test, recorded) -> {
                 if (tests.contains(test)) {
                     entries.add(new TestEntry(baseline, test, recorded));
                 }
             });
         }
         return entries;
+    }
+
+    private BaselineFile withAccepted(String baseline) throws IOException {
+        return AcceptFiles.of(files, baseline).addedTo(files.read(baseline));
+    }
+
+    /**
+     * Records the growth of a test as intended, and returns the new file.
+     *
+     * @throws IOException if it cannot be written
+     */
+    Path accept(String baseline, Judged judged, AcceptedGrowth growth) throws IOException {
+        return AcceptFiles.of(files, baseline).add(judged, growth);
     }
 
     /**
@@ -55,7 +71,7 @@ public final class TestBaselines {
      */
     Path save(String baseline, String test, Recorded cost) throws IOException {
         BaselineFile added = new BaselineFile(baseline, true, new TreeMap<>(Map.of(test, cost)));
-        return change(baseline, added::keeping);
+        return change(baseline, test, added::keeping);
     }
 
     /**
@@ -64,7 +80,7 @@ public final class TestBaselines {
      * @throws IOException if the baseline cannot be read or written
      */
     public void remove(TestEntry entry) throws IOException {
-        change(entry.baseline(), before -> {
+        change(entry.baseline(), entry.name(), before -> {
             TreeMap<String, Recorded> rest = new TreeMap<>(before.scenarios());
             rest.remove(entry.name());
             return new BaselineFile(before.name(), true, rest);
@@ -72,7 +88,7 @@ public final class TestBaselines {
     }
 
     @SuppressWarnings("try") // the lock is only held
-    private Path change(String baseline, UnaryOperator<BaselineFile> change) throws IOException {
+    private Path change(String baseline, String test, UnaryOperator<BaselineFile> change) throws IOException {
         Path file = files.file(baseline);
         try (LockFile _ = LockFile.take(file)) {
             BaselineFile changed = change.apply(files.read(baseline));
@@ -81,6 +97,7 @@ public final class TestBaselines {
             } else {
                 files.write(changed);
             }
+            AcceptFiles.of(files, baseline).remove(test::equals);
         }
         return file;
     }

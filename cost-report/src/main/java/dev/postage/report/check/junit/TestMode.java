@@ -6,6 +6,9 @@ public enum TestMode {
     CHECK,
     /** Like {@link #CHECK}, but save a missing baseline on a build server too. */
     RECORD,
+    /** Like {@link #CHECK}, but record the causes of broken limits on growth as intended. */
+    ACCEPT,
+
     /** Replace the baseline. */
     SAVE_BASELINE,
     /** Like {@link #RECORD}, but never in a shared JVM. For {@code postage upgrade}. */

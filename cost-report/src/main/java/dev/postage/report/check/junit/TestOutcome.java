@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param settings the JVM options for assertions and locale that it was measured with
  * @param renamed the entry of its old name, if it was compared with one
  * @param replaced the entry that a renewal replaced, if that had another name or cost
- * @param saved the baseline file, if it was written
+ * @param saved the baseline file or the file of an accepted cost, if one was written
  * @param alone the numbers of its baseline, if the result has slightly different ones from a shared JVM
  */
 public record TestOutcome(

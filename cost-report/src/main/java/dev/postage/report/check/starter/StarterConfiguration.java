@@ -6,6 +6,8 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.size.Complexity;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.launch.Clock;
+import dev.postage.report.launch.Program;
+import dev.postage.report.launch.Replay;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.StartScript;
 import dev.postage.report.launch.jmh.BenchmarkSuite;
@@ -27,8 +29,10 @@ import java.util.stream.IntStream;
  * @param messages N
  * @param clock the clock that the user chose, if any
  * @param costs the results, from which the limits are derived; a service's endpoints come before its total
+ * @param withLimits whether it has fixed limits, besides the baseline's limits on growth
  */
-public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> clock, List<Cost> costs) {
+public record StarterConfiguration(
+        ScenarioPlan plan, long messages, Optional<Clock> clock, List<Cost> costs, boolean withLimits) {
     /** For programs that might exceed the default time limit. */
     private static final String TIME_LIMIT = "10min";
 
@@ -46,7 +50,8 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
             lines.add("messages: " + messages
                     + (plan.isService()
                             ? "  # the {n} of the load"
-                            : "  # each scenario runs with 1, " + messages + " and " + 2 * messages));
+                            : "  # each scenario runs with 1, " + messages + " and " + 2 * messages
+                                    + (Replay.of(plan.program()).isPresent() ? ", in whole passes" : "")));
         }
         if (slow) {
             lines.add("timeLimit: " + TIME_LIMIT + "  # per run");
@@ -79,6 +84,9 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
     private List<String> benchmarks(JavaArguments words) {
         List<String> keys = new ArrayList<>(program(words));
         keys.addAll(counted());
+        if (!withLimits) {
+            return keys;
+        }
         keys.add("cases:  # limits per operation, measured with Java "
                 + costs.getFirst().runs().fingerprint().javaVersion());
         costs.forEach(cost -> keys.addAll(limitsOf(cost.scenario().name(), cost)));
@@ -89,6 +97,9 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
         List<String> lines = new ArrayList<>(List.of("name: " + YamlScalars.text(plan.name())));
         lines.addAll(program(words));
         lines.addAll(counted());
+        if (!withLimits) {
+            return lines;
+        }
         Cost cost = costs.getLast();
         lines.add("limits:  # " + (plan.isService() ? "for the whole service" : "per message")
                 + ", measured with Java "
@@ -109,9 +120,16 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
     }
 
     private SecretVariables settings() {
-        SecretVariables settings = new SecretVariables(plan.program(), plan.sizes());
+        SecretVariables settings = new SecretVariables(typedProgram(), plan.sizes());
         var _ = load(settings);
         return settings;
+    }
+
+    /** The program without the arguments that Postage has added for a replay. */
+    private Program typedProgram() {
+        List<String> words = plan.program().words();
+        int main = words.indexOf(Replay.MAIN_CLASS);
+        return main < 0 ? plan.program() : plan.program().withWords(words.subList(0, main + 1));
     }
 
     private List<String> load(SecretVariables settings) {
@@ -152,7 +170,10 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
             return StartScript.name(script.get());
         }
         JavaArguments words = new JavaArguments(plan.program().words());
-        String entry = words.entry().orElse("program");
+        String entry = Replay.of(plan.program())
+                .map(Replay::className)
+                .or(words::entry)
+                .orElse("program");
         String simple = words.jar().isPresent() ? entry : entry.substring(entry.lastIndexOf('.') + 1);
         return simple.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
     }
@@ -189,13 +210,17 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
     }
 
     private List<String> program(JavaArguments words) {
-        SecretVariables settings = new SecretVariables(plan.program(), plan.sizes());
+        SecretVariables settings = new SecretVariables(typedProgram(), plan.sizes());
         List<String> lines = new ArrayList<>();
+        Optional<Replay> replay = Replay.of(plan.program());
+        replay.ifPresent(each -> lines.add("replay: " + YamlScalars.text(each.file())));
+        replay.flatMap(Replay::kind).ifPresent(kind -> lines.add("kind: " + YamlScalars.text(kind)));
         words.jar().ifPresent(jar -> lines.add("jar: " + YamlScalars.text(jar)));
         words.mainClass()
+                .filter(_ -> replay.isEmpty())
                 .ifPresent(main -> lines.add((script().isPresent() ? "script: " : "main: ") + YamlScalars.text(main)));
         add(lines, "jvm", settings.options());
-        if (!words.arguments().isEmpty()) {
+        if (!words.arguments().isEmpty() && replay.isEmpty()) {
             lines.add("arguments: " + YamlScalars.list(settings.arguments())
                     + (plan.isService() || isJmh() ? "" : "  # {n} is the number of messages"));
         }
@@ -220,7 +245,10 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
         } else {
             lines.add("delivery: " + values(plan.rules().deliveryPoints()) + "  # one call handles one message");
         }
-        add(lines, "inside", plan.rules().inside());
+        if (Replay.of(plan.program()).isEmpty()
+                || !plan.rules().inside().equals(plan.rules().deliveryPoints())) {
+            add(lines, "inside", plan.rules().inside());
+        }
         if (!plan.rules().threads().isByDeliveries()) {
             add(
                     lines,

@@ -2,6 +2,7 @@ package dev.postage.report.cli.options;
 
 import dev.postage.report.code.classpath.IndirectOptions;
 import dev.postage.report.code.classpath.JavaArguments;
+import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.config.selection.Requests;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.console.Console;
@@ -11,6 +12,7 @@ import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Load;
 import dev.postage.report.launch.Program;
+import dev.postage.report.launch.Replay;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Secrets;
 import dev.postage.report.launch.Sizes;
@@ -65,6 +67,20 @@ public final class ProgramOptions {
     private List<String> deliveryPoints = new ArrayList<>();
 
     @Option(
+            names = "--replay",
+            paramLabel = "FILE",
+            description =
+                    "Call the method of --delivery with each line of this file, file of this folder, or message of"
+                            + " this AMQP capture. PROGRAM is then only -cp PATH.")
+    private Optional<String> replay = Optional.empty();
+
+    @Option(
+            names = "--kind",
+            paramLabel = "REGEX",
+            description = "With --replay: its first group names the kind of a message.")
+    private Optional<String> kind = Optional.empty();
+
+    @Option(
             names = "--inside",
             paramLabel = "METHOD",
             description = "Count only this method (package.Class#method), what it calls and the tasks that it"
@@ -100,7 +116,9 @@ public final class ProgramOptions {
 
     /** The sizes of the runs; {@link #plan} validates them. Only the default of a program that is not a service may be lowered. */
     public MessageCount messages() {
-        return isGiven("--at") || isGiven("--load") ? MessageCount.exactly(at()) : MessageCount.atMost(at());
+        return isGiven("--at") || isGiven("--load") || replay.isPresent()
+                ? MessageCount.exactly(at())
+                : MessageCount.atMost(at());
     }
 
     private List<Long> at() {
@@ -123,9 +141,44 @@ public final class ProgramOptions {
      * @param words what was typed after {@code --}
      */
     public ScenarioPlan plan(List<String> words, Console console) {
-        ScenarioPlan plan = withSizes(withoutSizes(words, console));
+        if (replay.isEmpty() && kind.isPresent()) {
+            throw new UsageException("--kind only applies to the messages of --replay");
+        }
+        ScenarioPlan plan = replay.isPresent() ? replayed(words, console) : withSizes(withoutSizes(words, console));
         checkInputs(plan, console);
         return plan;
+    }
+
+    private ScenarioPlan replayed(List<String> words, Console console) {
+        JavaArguments java = new JavaArguments(words);
+        if (words.isEmpty()
+                || words.getLast().matches("-cp|-classpath|--class-path")
+                || java.entry().isPresent()
+                || java.classPath().isEmpty()) {
+            throw new UsageException(
+                    "--replay needs a class path and no main class or jar, as in: " + command.qualifiedName()
+                            + " --replay orders.txt --delivery 'com.example.Orders#handle' -- -cp app.jar");
+        }
+        if (!sizes.isEmpty() || predicted.isPresent() || isGiven("--load")) {
+            throw new UsageException("--replay cannot be combined with --sizes or --load");
+        }
+        checkAscending();
+        try {
+            Replay chosen = Replay.of(replay.orElseThrow(), deliveryPoints, kind);
+            var _ = chosen.kinds(chosen.messages(console.directory()));
+            Program program = new Program(
+                    Stream.concat(words.stream(), chosen.words().stream()).toList(), console.directory(), inputs());
+            CountingRules rules = new CountingRules(
+                    deliveryPoints,
+                    inside.isEmpty() ? deliveryPoints : inside,
+                    excluded,
+                    ThreadFilter.of(threads),
+                    Clock.WORK,
+                    List.of());
+            return new ScenarioPlan(chosen.className(), program, rules);
+        } catch (IllegalArgumentException | LaunchException e) {
+            throw new UsageException(e.getMessage());
+        }
     }
 
     private ScenarioPlan withSizes(ScenarioPlan plan) {

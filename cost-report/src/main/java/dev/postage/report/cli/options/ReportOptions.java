@@ -4,6 +4,7 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.check.CheckWriter;
 import dev.postage.report.check.Gate;
+import dev.postage.report.check.accept.AcceptFiles;
 import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.config.selection.Requests;
 import dev.postage.report.config.selection.ScenarioSelection;
@@ -64,6 +65,17 @@ public final class ReportOptions {
             description =
                     "Save the costs as this baseline: a text file in baselines/, to be committed. If it exists, this also shows what has changed, unless --baseline does.")
     private Optional<String> savedBaseline = Optional.empty();
+
+    @Option(
+            names = "--accept",
+            description = "Record the causes of broken limits on growth as intended, in a new file beside the baseline."
+                    + " Any other growth still fails.")
+    private boolean accept;
+
+    @Option(
+            names = "--strict",
+            description = "Fail on one more object, instead of 2 %% more. A saved baseline keeps that.")
+    private boolean strict;
 
     @Option(
             names = "--json",
@@ -176,10 +188,17 @@ public final class ReportOptions {
                 limits.stream().map(text -> Requests.limit(text, scenarios)).toList();
         Requests.requireSizes(parsed, plans);
         Optional<String> saved = savedBaseline.map(Requests::baselineName);
+        if (accept && saved.isPresent()) {
+            throw new UsageException("--save-baseline accepts all growth, and --accept only what fails. Leave one out");
+        }
         Optional<String> chosen = baseline.choose(usable, session.console());
+        if (accept && chosen.isEmpty()) {
+            throw new UsageException("--accept needs a baseline. Save one with --save-baseline main");
+        }
         Optional<BaselineFile> compared = Optional.empty();
         if (chosen.isPresent()) {
-            compared = Optional.of(baselines.read(chosen.get()));
+            BaselineFile file = AcceptFiles.of(baselines, chosen.get()).addedTo(baselines.read(chosen.get()));
+            compared = Optional.of(strict ? file.strict() : file);
             String hint = Requests.baselineHint(baselines, chosen.get());
             if (!hint.isEmpty()) {
                 session.console().note("there is no baseline '" + chosen.get() + "'." + hint);
@@ -195,10 +214,11 @@ public final class ReportOptions {
                 saved,
                 compared.isEmpty() && saved.isPresent() && replaces(baselines, saved.get()),
                 isCheck && session.console().isOnBuildServer(),
+                strict,
                 noAdvice());
         Gate.Runs runs = new Gate.Runs(
                 MetricId.requested(metrics), measurements(), prove, timed.isSet(), lineRun(saved.isPresent()));
-        return new Gate(session, compared, parsed, ratchet, runs, writer);
+        return new Gate(session, compared, parsed, ratchet, accept, runs, writer);
     }
 
     private MetricId rankingMetric() {

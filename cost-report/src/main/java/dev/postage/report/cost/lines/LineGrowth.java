@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 public final class LineGrowth {
     private static final String REPEATS = "makes other lines run more often";
 
+    private final Predicate<LineCost> accepted;
     private final Map<MethodKey, List<Match>> byMethod;
     private final Map<MethodKey, List<Match>> callers = new HashMap<>();
 
@@ -36,7 +38,8 @@ public final class LineGrowth {
     /** A line's growth and its cause. */
     private record Share(Match line, LineCost growth, Cause cause) {}
 
-    private LineGrowth(List<Match> lines) {
+    private LineGrowth(List<Match> lines, Predicate<LineCost> accepted) {
+        this.accepted = accepted;
         byMethod = lines.stream().collect(Collectors.groupingBy(Match::method));
         for (Match line : lines) {
             line.now()
@@ -56,8 +59,17 @@ public final class LineGrowth {
      */
     public static List<LineCost> between(
             List<RecordedLine> before, List<MeasuredLine> now, ToDoubleFunction<Counts> weight) {
+        return between(before, now, weight, _ -> false);
+    }
+
+    /** The same, but a line whose growth is known and accepted is the last choice among several callers. */
+    public static List<LineCost> between(
+            List<RecordedLine> before,
+            List<MeasuredLine> now,
+            ToDoubleFunction<Counts> weight,
+            Predicate<LineCost> accepted) {
         List<Match> lines = LineMatcher.match(now, before);
-        LineGrowth causes = new LineGrowth(lines);
+        LineGrowth causes = new LineGrowth(lines, accepted);
         Map<LineCost, List<Share>> byCause = new LinkedHashMap<>();
         for (Match line : lines) {
             LineCost growth = line.growth(weight);
@@ -173,7 +185,9 @@ public final class LineGrowth {
                 caller -> caller.now().callees().get(method).instructions();
         return callers.getOrDefault(method, List.of()).stream()
                 .filter(caller -> caller.changed() || caller.runsMoreOften())
-                .max(Comparator.comparing((Match caller) -> 2 * cost.applyAsLong(caller) >= instructions)
+                .max(Comparator.comparing(
+                                (Match caller) -> !accepted.test(caller.now().place()))
+                        .thenComparing(caller -> 2 * cost.applyAsLong(caller) >= instructions)
                         .thenComparing(Match::changed)
                         .thenComparingLong(cost))
                 .map(caller -> new Cause(

@@ -38,7 +38,7 @@ final class MovedWork {
 
     private void releaseSavings(Match line) {
         for (String action : line.past().actions().keySet()) {
-            release(action, line.growthOf(action).map(value -> Math.max(0, -value)));
+            release(action, savings(line, action));
         }
     }
 
@@ -60,6 +60,24 @@ final class MovedWork {
             lines.set(i, lines.get(i).inheriting(action, taken));
             rest = rest.minus(taken);
         }
+        takeFromDonors(action, counts.minus(rest));
+    }
+
+    /** Work that has moved is no saving of the line that it left, where it could hide a new cost. */
+    private void takeFromDonors(String action, Counts moved) {
+        Counts rest = moved;
+        for (int i = 0; i < lines.size(); i++) {
+            Match line = lines.get(i);
+            if (line.changed() && line.past().actions().containsKey(action)) {
+                Counts given = savings(line, action).combine(rest, Math::min);
+                lines.set(i, line.inheriting(action, Counts.ZERO.minus(given)));
+                rest = rest.minus(given);
+            }
+        }
+    }
+
+    private static Counts savings(Match line, String action) {
+        return line.growthOf(action).map(value -> Math.max(0, -value));
     }
 
     private static long distance(Counts one, Counts other) {

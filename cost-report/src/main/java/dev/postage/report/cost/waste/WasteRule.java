@@ -79,7 +79,7 @@ public enum WasteRule {
     private Stream<Waste> find(WasteMatchers tree) {
         return occurrences(tree)
                 // anything rarer is probably a cache miss or a real error
-                .filter(each -> 10 * each.times() >= (this == ROUTINE_EXCEPTION ? 1 : 9) * tree.messages())
+                .filter(each -> 10 * each.times() >= tree.messages())
                 .filter(each -> matters(each, tree, Counts::instructions)
                         || matters(each, tree, counts -> counts.extra(TimeEstimate.LABEL)))
                 .map(each -> each.asWaste(this, tree.messages(), "message"));

@@ -112,8 +112,8 @@ final class SvgFlame {
                 + style.colour().label() + "\" x=\""
                 + pixels(left + MARGIN * 10) + "\" y=\"" + top + "\" width=\""
                 + pixels(width > 30 ? width - 8 : width) + "\" height=\"" + (ROW - 1) + "\"/>");
-        String name = (style.mark().isEmpty() ? "" : style.mark() + " ") + FrameFormatter.shortName(frames.method(i));
-        String fitting = fitting(name, (width - 80) / LETTER);
+        String name = FrameFormatter.shortName(frames.method(i));
+        String fitting = fitting(style.mark().isEmpty() ? "" : style.mark() + " ", name, (width - 80) / LETTER);
         if (!fitting.isEmpty()) {
             text("ink", left / 10 + MARGIN + 4, top + 13, fitting);
         }
@@ -129,7 +129,12 @@ final class SvgFlame {
         return tenths / 10 + "." + tenths % 10;
     }
 
-    private static String fitting(String text, int letters) {
+    /** A narrow frame drops the mark and the class before any of the method's name. */
+    private static String fitting(String mark, String name, int letters) {
+        String whole = mark + name;
+        String text = whole.codePointCount(0, whole.length()) <= letters || name.contains(" ")
+                ? whole
+                : name.substring(name.lastIndexOf('.') + 1);
         if (text.codePointCount(0, text.length()) <= letters) {
             return text;
         }

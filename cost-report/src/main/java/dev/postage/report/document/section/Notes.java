@@ -4,6 +4,7 @@ import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.comparison.UpgradeSections;
 import dev.postage.report.document.section.diagnosis.PeerSections;
+import dev.postage.report.document.section.scenario.MessageSections;
 import dev.postage.report.document.section.scenario.SelfCheckSections;
 import dev.postage.report.document.section.scenario.ServiceNotes;
 import dev.postage.report.document.section.suite.SuiteWarnings;
@@ -44,6 +45,7 @@ final class Notes {
                 .items(Tone.WARNING, ofSuites(report, suite -> suite.outcome() != ExitCode.NOT_COMPARABLE))
                 .items(Tone.WARNING, UncheckedLimits.notes(report))
                 .items(Tone.WARNING, ofEach(report, SpreadFormatter::unknown))
+                .items(Tone.WARNING, ofEach(report, MessageSections::gap))
                 .items(Tone.WARNING, UncountedMetrics.notes(report))
                 .items(Tone.WARNING, ThreadNotes.notes(report))
                 .items(Tone.WARNING, ofEach(report, measured -> ServiceNotes.of(report, measured)))

@@ -22,6 +22,7 @@ import dev.postage.report.document.section.diagnosis.UnjudgedSections;
 import dev.postage.report.document.section.scenario.BreakdownSection;
 import dev.postage.report.document.section.scenario.CostSection;
 import dev.postage.report.document.section.scenario.ExpensiveLines;
+import dev.postage.report.document.section.scenario.MessageSections;
 import dev.postage.report.document.section.scenario.OtherMetrics;
 import dev.postage.report.document.section.scenario.OwnerSection;
 import dev.postage.report.document.section.scenario.ReferenceSections;
@@ -165,6 +166,7 @@ public final class ReportSections {
                 PeakSection.of(report),
                 TimingSection.of(report),
                 FailureSection.details(report)));
+        sections.addAll(MessageSections.of(report, failures(report) == 0));
         sections.addAll(ChangeSections.sinceBaseline(report));
         sections.addAll(List.of(
                 SizeSections.points(report),

@@ -3,7 +3,6 @@ package dev.postage.report.document.section;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.Phase;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Noun;
 import dev.postage.report.document.layout.Prominence;
@@ -129,7 +128,7 @@ public final class TestSections {
                 ? " (the baseline)"
                 : " (baseline: " + numbers.before() + ")";
         return MetricWords.named(measure.id(), numbers.now())
-                + (measure.phase() == Phase.STEADY ? " per message" : " in a whole run") + atSize
+                + (measure.isOfWholeRun() ? " in a whole run" : " per message") + atSize
                 + " exceeds the limit of "
                 + numbers.allowed() + (check.before().isPresent() ? baseline : "");
     }

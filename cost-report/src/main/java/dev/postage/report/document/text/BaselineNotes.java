@@ -5,6 +5,7 @@ import dev.postage.report.result.Amounts;
 import dev.postage.report.result.Fresh;
 import dev.postage.report.result.Judgement;
 import dev.postage.report.result.Measured;
+import dev.postage.report.verdict.ExitCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,13 +34,16 @@ public final class BaselineNotes {
                 + "; save one with --save-baseline " + name;
     }
 
-    /** A note if the cost changed and the baseline was recorded with another host name, user or directory; else empty. */
+    /**
+     * A note if the cost changed without passing, and the baseline was recorded with another host name, user or
+     * directory; else empty.
+     */
     public static List<String> otherEnvironment(Measured measured) {
         String differences = measured.fresh().map(Fresh::otherPlaces).orElse(List.of()).stream()
                 .map(key -> ENVIRONMENT_NAMES.getOrDefault(key, key))
                 .collect(Collectors.joining(", "));
         boolean otherPlatform = measured.metricDetails().otherPlatform().isPresent();
-        if (differences.isEmpty() || !costDiffers(measured) || otherPlatform) {
+        if (differences.isEmpty() || !costDiffers(measured) || otherPlatform || keepsBaseline(measured)) {
             return List.of();
         }
         return List.of(measured.name() + ": the baseline was recorded with " + differences
@@ -55,6 +59,11 @@ public final class BaselineNotes {
         List<MetricId> differing = MetricFormatter.differing(measured.steady(), before.get());
         return !MetricFormatter.primary(differing).isEmpty()
                 || measured.metricDetails().movement().isPresent();
+    }
+
+    /** Whether it passes against a baseline. What could have moved its cost then needs no mention. */
+    static boolean keepsBaseline(Measured measured) {
+        return measured.before().isPresent() && measured.verdict().exitCode() == ExitCode.WITHIN_LIMITS;
     }
 
     /** The option that saves a scenario's baseline again. */

@@ -3,7 +3,6 @@ package dev.postage.report.document.text;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.Phase;
 import dev.postage.report.result.Judgement;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.Result;
@@ -69,7 +68,7 @@ public final class Breaches {
 
     private static boolean isWidened(LimitCheck check) {
         Measure measure = check.limit().measure();
-        if (measure.phase() != Phase.STEADY || !(check.limit().bound() instanceof Bound.Growth growth)) {
+        if (!measure.equals(Measure.steady(measure.id())) || !(check.limit().bound() instanceof Bound.Growth growth)) {
             return false;
         }
         Optional<Allowance> stated = check.before().map(before -> Allowance.of(growth, before));

@@ -54,7 +54,7 @@ public final class ClockNotes {
                 .map(lines -> !lines.ignoresDate());
         return switch (date) {
             case DateRead.Unread _ -> false;
-            case DateRead.Fixed _ -> used.orElse(false);
+            case DateRead.Fixed _ -> used.orElse(false) && !BaselineNotes.keepsBaseline(measured);
             case DateRead.Real _ -> used.orElse(true) || !measured.certainty().exact();
         };
     }

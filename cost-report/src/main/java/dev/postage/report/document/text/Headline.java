@@ -6,6 +6,7 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.result.Measured;
+import dev.postage.report.result.MessageDetails;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Severity;
 import java.math.BigDecimal;
@@ -24,9 +25,36 @@ public final class Headline {
     /** For a scenario that broke a limit: {@code each message does 7.1 times the work (about 38 µs -> 220 µs)}. */
     public static String of(Measured measured) {
         LimitCheck worst = Breaches.ranked(measured).getFirst();
+        if (worst.limit().measure().isOfSomeMessages()) {
+            return ofSomeMessages(measured, worst);
+        }
         return TimeNotes.nativeChange(measured)
                 .map(change -> change + ", and " + clause(worst, /* withRatio= */ false))
                 .orElseGet(() -> clause(worst) + (isMoreWork(worst) ? time(measured) : workAndTime(measured)));
+    }
+
+    /** For example {@code 20 of 1,000 messages cost much more; message 1,008 does 3 times the work}. */
+    private static String ofSomeMessages(Measured measured, LimitCheck check) {
+        Measure measure = check.limit().measure();
+        Optional<MessageDetails> details = measured.metricDetails().singleMessages();
+        Optional<MessageDetails.Grown> grown = details.flatMap(MessageDetails::grown);
+        if (measure.phase() == Phase.MAX && check.limit().needsBaseline() && grown.isPresent()) {
+            return share(details.orElseThrow(), grown.get()) + "; "
+                    + grown.get().worstMessage() + " " + effect(check, true);
+        }
+        Optional<String> worst = details.stream()
+                .flatMap(all -> all.spread().stream())
+                .filter(spread -> measure.equals(new Measure(Phase.MAX, spread.metric())))
+                .map(MessageDetails.Distribution::worstMessage)
+                .findFirst();
+        return worst.map(name -> name + " " + effect(check, true)).orElseGet(() -> clause(check));
+    }
+
+    /** For example {@code 60 of 3,000 messages (AUCTION) cost much more}. */
+    public static String share(MessageDetails details, MessageDetails.Grown grown) {
+        String kinds = grown.kinds().isEmpty() ? "" : " (" + PlainText.abridged(grown.kinds(), ", ", 2, "kind") + ")";
+        return Numbers.whole(grown.messages()) + " of " + Numbers.whole(details.messages()) + " messages" + kinds
+                + (grown.messages() == 1 ? " costs" : " cost") + " much more";
     }
 
     /** Continues a sentence with the growth in work and estimated time; empty if there is none to speak of. */
@@ -36,8 +64,8 @@ public final class Headline {
             return ", but " + nativeChange.get();
         }
         return Breaches.ranked(measured).stream()
-                        .filter(check ->
-                                isMoreWork(check) && check.limit().measure().phase() == Phase.STEADY)
+                        .filter(check -> isMoreWork(check)
+                                && check.limit().measure().equals(Measure.steady(Metric.INSTRUCTIONS)))
                         .findFirst()
                         .map(check -> ", with " + work(check.actual(), check.before()))
                         .orElse("")
@@ -56,14 +84,19 @@ public final class Headline {
                     + Formulas.name(check.classes().get());
         }
         String subject = switch (measure.phase()) {
-            case STEADY -> "each message ";
+            case STEADY ->
+                measure.kind().map(kind -> "the average " + kind + " message ").orElse("each message ");
+            case MAX -> "one " + measure.kind().map(kind -> kind + " ").orElse("") + "message ";
             case COLD -> "the cold start ";
             case RUN -> "a whole run ";
         };
-        return subject
-                + (withRatio && isMoreWork(check)
-                        ? "does " + work(check.actual(), check.before())
-                        : predicate(check) + comparison(check));
+        return subject + effect(check, withRatio);
+    }
+
+    private static String effect(LimitCheck check, boolean withRatio) {
+        return withRatio && isMoreWork(check)
+                ? "does " + work(check.actual(), check.before())
+                : predicate(check) + comparison(check);
     }
 
     /** For example {@code 12 % more work} or {@code 7.1 times the work}. */
@@ -116,6 +149,8 @@ public final class Headline {
             case SOCKET_ROUND_TRIPS -> "waits for " + counted;
             case WAITS -> "causes " + value + (value.equals("1") ? " sleep or timeout" : " sleeps or timeouts");
             case WAIT_MICROS -> "waits for " + value;
+            case EXCEPTIONS -> "creates " + counted;
+            case CLASSES -> "defines " + value + (value.equals("1") ? " class" : " classes");
             case THREADS_STARTED -> "starts " + MetricWords.counted(value, "threads");
             case LOCKS_SHARED, LOCKS_READ -> "takes " + counted;
             default -> "costs " + counted;

@@ -3,7 +3,6 @@ package dev.postage.report.document.text;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Unit;
@@ -131,10 +130,11 @@ public final class IncomparabilityFormatter {
             String name = metric.map(MetricId::displayName).orElse(label);
             return "The limit on " + name + " cannot be checked. " + ComplexityLimits.NEEDS_SIZES;
         }
-        Optional<Measure> oneTime = Measure.labelled(label).filter(measure -> measure.phase() != Phase.STEADY);
-        if (oneTime.isPresent()) {
+        Optional<Measure> partial =
+                Measure.labelled(label).filter(measure -> !measure.equals(Measure.steady(measure.id())));
+        if (partial.isPresent()) {
             String lacks = "Baseline " + baseline + " lacks code that could not be counted, so save it again.";
-            return "The limit on " + oneTime.get().displayName() + " cannot be checked. "
+            return "The limit on " + partial.get().displayName() + " cannot be checked. "
                     + unmeasured.reason().orElse(lacks);
         }
         if (unmeasured.inBaseline()) {

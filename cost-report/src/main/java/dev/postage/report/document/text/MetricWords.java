@@ -148,6 +148,6 @@ public final class MetricWords {
 
     /** The singular drops the s of the first plural noun: {@code 1 byte received}, but {@code 1 ms}. */
     public static String counted(String number, String plural) {
-        return number + " " + (number.equals("1") ? plural.replaceFirst("(?<=\\w\\w)s\\b", "") : plural);
+        return number + " " + (number.equals("1") ? plural.replaceFirst("(?<=ss)es\\b|(?<=\\w\\w)s\\b", "") : plural);
     }
 }

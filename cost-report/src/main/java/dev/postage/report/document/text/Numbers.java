@@ -58,9 +58,15 @@ public final class Numbers {
         return brief(value(amount));
     }
 
-    /** Formats a value briefly, with as many decimals as it takes to distinguish it from another. */
+    /** Formats a value briefly, with enough decimals that rounding does not distort its distance from another. */
     static String brief(BigDecimal value, BigDecimal other) {
-        return isWhole(value) || value.subtract(other).abs().compareTo(step(briefDecimals(value))) >= 0
+        BigDecimal distance = value.subtract(other).abs();
+        BigDecimal step = step(briefDecimals(value));
+        if (isWhole(value) || distance.compareTo(step.multiply(BigDecimal.TEN)) >= 0) {
+            return brief(value);
+        }
+        boolean roundsToWhole = briefDecimals(value) == 0;
+        return distance.compareTo(step) >= 0 && !roundsToWhole
                 ? brief(value)
                 : fixed(value, decimalsToDistinguish(value, other));
     }

@@ -122,6 +122,8 @@ public final class LeakFinder {
                 .max()
                 .orElse(0);
         List<Grown> largest = fields.stream()
+                // a field that the JVM adds to a class, such as <resolved_references>, only fills up once
+                .filter(grown -> !grown.holder().link().name().startsWith("<"))
                 .filter(grown -> grown.bytes() > 0 && share.applyAsDouble(grown) >= MIN_SHARE)
                 .sorted(Comparator.comparingDouble(share).reversed())
                 .limit(MAX_HOLDERS)

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import kotlin.sequences.SequencesKt;
 import shark.GcRoot;
 import shark.HeapField;
@@ -70,7 +71,8 @@ final class Roots {
             if (id == null) {
                 continue;
             }
-            if (name.equals("java.lang.PostageMainLocals") && field.getName().equals("kept")) {
+            if (name.equals("java.lang.PostageMainLocals")
+                    && Set.of("kept", "ofLoop").contains(field.getName())) {
                 for (long variable : field.getValueAsObjectArray().readRecord().getElementIds()) {
                     addLocal(ENDED_MAIN, variable);
                 }

@@ -23,6 +23,16 @@ record AgentFiles(Path counts, Path contacts, Path instrumented) {
         return counts.resolveSibling("peak");
     }
 
+    /** Where the agent writes the cost of each message. */
+    Path messages() {
+        return counts.resolveSibling(counts.getFileName() + ".messages");
+    }
+
+    /** Where the agent reads the numbers of the messages that it is to look at. */
+    Path selection() {
+        return counts.resolveSibling("selection");
+    }
+
     /** The files of one of several JVMs that exist at the same time. */
     AgentFiles forJvm(int number, Path classes) {
         return new AgentFiles(
@@ -45,6 +55,7 @@ record AgentFiles(Path counts, Path contacts, Path instrumented) {
      */
     void deleteCounts() throws LaunchException {
         delete(counts);
+        delete(messages());
         delete(contacts);
     }
 

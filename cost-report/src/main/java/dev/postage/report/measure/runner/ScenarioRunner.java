@@ -13,6 +13,7 @@ import dev.postage.report.launch.JvmCommands;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Processes;
 import dev.postage.report.launch.Program;
+import dev.postage.report.launch.Replay;
 import dev.postage.report.launch.ScenarioLauncher;
 import dev.postage.report.launch.ScenarioLauncher.Action;
 import dev.postage.report.launch.ScenarioPlan;
@@ -24,6 +25,7 @@ import dev.postage.report.launch.process.ProcessResult;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunFile;
+import dev.postage.report.runs.SteadyMessages.Selection;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
@@ -43,6 +45,7 @@ public final class ScenarioRunner {
     private final PrintStream copy;
     private final AgentFiles files;
     private final WaitingJvms waiting;
+    private final SingleMessages messages;
     private boolean startsAhead;
     private boolean isolated;
     private final Set<ScenarioPlan> reachingOut = new HashSet<>();
@@ -78,6 +81,7 @@ public final class ScenarioRunner {
         this.launcher = launcher;
         this.copy = copy;
         this.files = AgentFiles.in(folder);
+        this.messages = new SingleMessages(shared);
         this.waiting = new WaitingJvms(
                 files,
                 System::nanoTime,
@@ -181,16 +185,18 @@ public final class ScenarioRunner {
     }
 
     /**
-     * Runs a scenario once, to measure the peak memory of one message.
+     * Runs a scenario once, to measure the peak memory of one message and of some further ones.
      *
      * @param classes the classes whose lines are named, as in {@link #runByLine}
      * @throws LaunchException as {@link #run(ScenarioPlan, long, Start, boolean)}
      */
-    public PeakMemory runForPeak(ScenarioPlan plan, long deliveries, PeakMemory.Message message, List<String> classes)
+    public PeakMemory runForPeak(
+            ScenarioPlan plan, long deliveries, PeakMemory.Message message, Selection further, List<String> classes)
             throws LaunchException, InterruptedException {
         List<String> options = new ArrayList<>(
                 List.of("peak=" + message.number() + ":" + Math.max(1, message.bytes()) + ":" + files.peak()));
         classes.forEach(name -> options.add("own=" + name));
+        options.addAll(SingleMessages.options(further, files));
         AgentFiles.delete(files.peak());
         runWithClasses(plan, deliveries, Start.FRESH, options);
         try {
@@ -210,11 +216,12 @@ public final class ScenarioRunner {
      * @param classes packages and classes; {@code -} stands for the unnamed package
      * @param warmUp how many deliveries end before call paths are told apart; 0 to do so from the start. Without a
      *     delivery point it must be 0 or half of them, and the paths are then those of the later iterations
+     * @param only the messages whose paths are kept; all, if it has none
      * @throws LaunchException as {@link #run(ScenarioPlan, long, Start, boolean)}
      */
-    public Run runByLine(ScenarioPlan plan, long deliveries, List<String> classes, long warmUp)
+    public Run runByLine(ScenarioPlan plan, long deliveries, List<String> classes, long warmUp, Selection only)
             throws LaunchException, InterruptedException {
-        List<String> options = new ArrayList<>();
+        List<String> options = new ArrayList<>(SingleMessages.options(only, files));
         classes.forEach(name -> options.add("lines=" + name));
         if (warmUp > 0) {
             options.add(plan.hasDeliveryPoint() ? "warmup=" + warmUp : "iterations=" + deliveries);
@@ -309,6 +316,7 @@ public final class ScenarioRunner {
         ChildJvm jvm = shared.jvm();
         PatchedJdk jdk = shared.jdk(order.plan().rules().clock());
         List<String> options = new ArrayList<>(order.options());
+        options.addAll(messages.options(order, own));
         options.addAll(further);
         if (isolated) {
             options.add("isolated=on");
@@ -317,7 +325,8 @@ public final class ScenarioRunner {
                 .flag(order.deliveries(), order.realDate(), options);
         Program capped =
                 order.program().withOptions(HeapCap.ofMeasured(order.plan(), order.program(), jvm.environment()));
-        return JvmCommands.measured(jvm, order.plan(), order.program(), jdk.options(capped), agent);
+        Program staged = Replay.staged(order.program(), files.counts().getParent());
+        return JvmCommands.measured(jvm, order.plan(), staged, jdk.options(capped), agent);
     }
 
     private static ScenarioPlan forAgent(ScenarioPlan plan) {
@@ -348,23 +357,24 @@ public final class ScenarioRunner {
                     log.reachedOut());
             launcher.requireSuccess(
                     plan, order.deliveries(), result, observed.hints(result.lastLines(), plan.isTest()));
-            Run run = read(order, own.counts(), result);
+            Run run = read(order, own, result);
             return Optional.of(observed.addTo(run));
         } finally {
             own.deleteCounts();
         }
     }
 
-    private Run read(RunOrder order, Path counts, ProcessResult result) throws LaunchException, InterruptedException {
+    private Run read(RunOrder order, AgentFiles own, ProcessResult result)
+            throws LaunchException, InterruptedException {
         ScenarioPlan plan = order.plan();
         Program program = order.program();
         long deliveries = order.deliveries();
         String name = ScenarioLauncher.describe(plan, deliveries);
         List<String> lastLines = result.lastLines();
         try {
-            Run run = RunFile.read(counts, deliveries, plan.rules().threads(), plan.hasDeliveryPoint());
+            Run run = RunFile.read(own.counts(), deliveries, plan.rules().threads(), plan.hasDeliveryPoint());
             return RunConditions.addTo(
-                    run,
+                    SingleMessages.addedTo(run, plan, own),
                     shared,
                     plan,
                     program,

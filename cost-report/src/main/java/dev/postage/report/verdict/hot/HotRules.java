@@ -192,7 +192,7 @@ public final class HotRules {
 
     /** Whether a call with this mean cost may add {@code added} more, without {@code --strict}. */
     public static boolean allows(Metric metric, Amount mean, long added) {
-        return allowance(Limit.defaultsFor(List.of(metric)).getFirst(), mean)
+        return allowance(Limit.defaultsFor(LimitProfile.PROGRAM_STRICT, metric).getFirst(), mean)
                 .permits(new Amount(mean.difference() + added * mean.messages(), mean.messages()));
     }
 

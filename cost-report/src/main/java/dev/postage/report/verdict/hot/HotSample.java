@@ -1,9 +1,11 @@
 package dev.postage.report.verdict.hot;
 
 import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.code.changes.EditedMethod;
 import dev.postage.report.code.directives.HotPath;
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.methods.MethodCost;
@@ -31,9 +33,10 @@ import java.util.Optional;
 public record HotSample(
         HotPath path, Optional<JudgedTest> row, Map<MethodKey, Counts> earlier, Map<MethodKey, MethodCost> later) {
 
-    /** A scenario's default limits, on all that is measured for a method. */
-    static final List<Limit> LIMITS =
-            Limit.defaultsFor(List.of(Metric.INSTRUCTIONS, Metric.BLOCKS, Metric.BYTES, DoublingRule.SHARED_LOCKS));
+    /** A scenario's strict limits, on all that is measured for a method. */
+    static final List<Limit> LIMITS = Limit.of(DefaultLimit.of(
+            LimitProfile.PROGRAM_STRICT,
+            List.of(Metric.INSTRUCTIONS, Metric.BLOCKS, Metric.BYTES, DoublingRule.SHARED_LOCKS)));
 
     public MethodCost before() {
         return before(path.method());

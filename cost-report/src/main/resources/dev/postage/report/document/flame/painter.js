@@ -161,7 +161,9 @@ class Painter {
     const name = (mark && mark + ' ') + tree.label(i);
     const full = tree.hidden[i] > 0 ? `${name} (+${whole(tree.hidden[i])} folded)` : name;
     pen.font = (tree.isOwn(i) ? 'bold ' : '') + this.font;
-    const text = this.textWidth(full) <= width ? full : this.fitting(name, width);
+    // a narrow frame drops the mark and the class before any of the method's name
+    const method = tree.label(i).includes(' ') ? name : tree.label(i).split('.').pop();
+    const text = [full, name].find(each => this.textWidth(each) <= width) ?? this.fitting(method, width);
     pen.fillStyle = this.shade(isFound ? 'match-ink' : 'ink');
     pen.fillText(text, left, top + row / 2);
   }

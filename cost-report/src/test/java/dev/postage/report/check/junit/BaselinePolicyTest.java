@@ -4,6 +4,7 @@ import static dev.postage.report.sample.Samples.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.check.accept.AcceptFiles;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.sample.Samples;
@@ -55,17 +56,17 @@ final class BaselinePolicyTest {
     void growthFailsUntilTheEntryIsRenewed() throws Exception {
         check(ADDS, TestMode.CHECK, 100, 1);
 
-        assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 2))).isInstanceOf(Verdict.Breach.class);
-        assertThat(check(ADDS, TestMode.SAVE_BASELINE, 100, 2).replaced()).isPresent();
-        assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 2))).isInstanceOf(Verdict.Pass.class);
-        assertThat(check(ADDS, TestMode.SAVE_BASELINE, 100, 2).replaced()).isEmpty();
+        assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 4))).isInstanceOf(Verdict.Breach.class);
+        assertThat(check(ADDS, TestMode.SAVE_BASELINE, 100, 4).replaced()).isPresent();
+        assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 4))).isInstanceOf(Verdict.Pass.class);
+        assertThat(check(ADDS, TestMode.SAVE_BASELINE, 100, 4).replaced()).isEmpty();
     }
 
     @Test
     void theEngineGetsTheVerdictAgainstTheBaseline() throws Exception {
         check(ADDS, TestMode.CHECK, 100, 1);
 
-        TestOutcome outcome = check(ADDS, TestMode.CHECK, 100, 2);
+        TestOutcome outcome = check(ADDS, TestMode.CHECK, 100, 4);
 
         assertThat(verdictInEngine.verdict()).isInstanceOf(Verdict.Breach.class);
         assertThat(outcome.result()).isSameAs(verdictInEngine);
@@ -73,12 +74,12 @@ final class BaselinePolicyTest {
 
     @Test
     void aFixedLimitAddsToTheDefaultLimits() throws Exception {
-        check(ADDS, TestMode.CHECK, 100, 1, "objects<=103");
+        check(ADDS, TestMode.CHECK, 100, 1, "objects<=105");
 
-        assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 1, "objects<=103"))).isInstanceOf(Verdict.Pass.class);
-        assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 2, "objects<=103"))).isInstanceOf(Verdict.Breach.class);
+        assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 1, "objects<=105"))).isInstanceOf(Verdict.Pass.class);
+        assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 4, "objects<=105"))).isInstanceOf(Verdict.Breach.class);
 
-        TestOutcome renewal = check(ADDS, TestMode.SAVE_BASELINE, 100, 3, "objects<=103");
+        TestOutcome renewal = check(ADDS, TestMode.SAVE_BASELINE, 100, 5, "objects<=105");
         assertThat(renewal.saved()).isEmpty();
         assertThat(((Judged) renewal.result()).grown())
                 .extracting(growth -> growth.method().name())
@@ -115,7 +116,7 @@ final class BaselinePolicyTest {
         obsolete = List.of(ADDS);
         onBuildServer = true;
 
-        TestOutcome outcome = check(SUMS, TestMode.CHECK, 100, 2);
+        TestOutcome outcome = check(SUMS, TestMode.CHECK, 100, 4);
 
         assertThat(verdict(outcome)).isInstanceOf(Verdict.Breach.class);
         assertThat(outcome.result()).isSameAs(verdictInEngine);
@@ -140,5 +141,18 @@ final class BaselinePolicyTest {
 
     private static Verdict verdict(TestOutcome outcome) {
         return ((Judged) outcome.result()).verdict();
+    }
+
+    @Test
+    void acceptedGrowthPassesUntilThereIsMore() throws Exception {
+        check(ADDS, TestMode.CHECK, 100, 1);
+
+        assertThat(check(ADDS, TestMode.ACCEPT, 100, 4).saved().orElseThrow().toString())
+                .endsWith(".accept");
+        assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 4))).isInstanceOf(Verdict.Pass.class);
+        assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 8))).isInstanceOf(Verdict.Breach.class);
+
+        check(ADDS, TestMode.SAVE_BASELINE, 100, 4);
+        assertThat(AcceptFiles.of(new Baselines(folder), "till").files()).isEmpty();
     }
 }

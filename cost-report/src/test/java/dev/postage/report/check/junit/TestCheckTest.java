@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class TestCheckTest {
     private static final String NAME = "shop.TillTest#adds";
-    private static final Work USUAL = new Work(100, 10_000, 100);
+    private static final Work USUAL = new Work(100, 10_000, 40);
 
     @TempDir
     private Path folder;
@@ -60,7 +60,7 @@ final class TestCheckTest {
     @ParameterizedTest
     @CsvSource({"edited, ''", "original, cache=off"})
     void neitherTheBaselineNorTheCacheVouchesForOtherInputs(String files, String settings) throws Exception {
-        Work similar = new Work(100, 10_050, 101);
+        Work similar = new Work(100, 10_050, 41);
         check(similar, USUAL);
         inputs = new TestInputs(files, settings);
 
@@ -99,7 +99,7 @@ final class TestCheckTest {
 
     @Test
     void aBaselineNeverComesFromTheSharedJvm() throws Exception {
-        check(new Work(100, 10_050, 101), USUAL);
+        check(new Work(100, 10_050, 41), USUAL);
 
         Recorded saved = new Baselines(folder).read("till").scenarios().get(NAME);
         assertThat(saved.agreesWith(cost(USUAL))).isTrue();
@@ -115,29 +115,29 @@ final class TestCheckTest {
 
     @Test
     void workThatAnotherTestHasDoneDoesNotHideARegression() throws Exception {
-        Work cached = new Work(60, 10_000, 100);
+        Work cached = new Work(60, 10_000, 40);
         check(cached, USUAL);
 
-        assertThat(check(cached, new Work(100, 10_000, 101)).document().outcome())
+        assertThat(check(cached, new Work(100, 10_000, 41)).document().outcome())
                 .isNotEqualTo(ExitCode.WITHIN_LIMITS);
     }
 
     @Test
     void aLibrarysCacheDoesNotHideARegression() throws Exception {
-        Work cached = new Work(100, 9_000, 100);
+        Work cached = new Work(100, 9_000, 40);
         check(cached, USUAL);
 
-        assertThat(check(cached, new Work(100, 10_000, 101)).document().outcome())
+        assertThat(check(cached, new Work(100, 10_000, 41)).document().outcome())
                 .isNotEqualTo(ExitCode.WITHIN_LIMITS);
     }
 
     @Test
     void aSmallDifferenceIsConfirmedOnceAndThenReportedWithTheNumbersOfTheOwnJvm() throws Exception {
         check(USUAL, USUAL);
-        TestCheck.CheckedTest confirmed = check(new Work(100, 10_050, 101), USUAL);
+        TestCheck.CheckedTest confirmed = check(new Work(100, 10_050, 41), USUAL);
         assertThat(ownJvms).isEqualTo(1);
 
-        TestCheck.CheckedTest later = check(new Work(100, 10_070, 101), USUAL);
+        TestCheck.CheckedTest later = check(new Work(100, 10_070, 41), USUAL);
 
         assertThat(ownJvms).isZero();
         assertThat(later.outcome()).isEmpty();
@@ -147,7 +147,7 @@ final class TestCheckTest {
 
     @Test
     void anEmptyCacheNeedsNoJvmOfItsOwnIfTheBaselineKnowsTheSharedTotals() throws Exception {
-        Work shared = new Work(100, 10_300, 102);
+        Work shared = new Work(100, 10_300, 42);
         check(shared, USUAL);
         cacheFolder = "empty";
 
@@ -167,22 +167,22 @@ final class TestCheckTest {
         assertThat(folder.resolve("till.txt")).content().doesNotContain("testShared");
         mode = TestMode.SAVE_BASELINE;
 
-        check(new Work(100, 10_300, 102), USUAL);
+        check(new Work(100, 10_300, 42), USUAL);
         String saved = Files.readString(folder.resolve("till.txt"));
-        check(new Work(100, 10_310, 102), USUAL);
+        check(new Work(100, 10_310, 42), USUAL);
 
-        assertThat(saved).contains("  condition program.testShared 10400000 102000 1600000\n");
+        assertThat(saved).contains("  condition program.testShared 10400000 42000 1600000\n");
         assertThat(folder.resolve("till.txt")).hasContent(saved);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "100, 10090, 100, instructions<=+5%, 0",
-        "100,  9910, 100, instructions<=+5%, 0",
-        "100, 10110, 100, instructions<=+5%, 1",
-        "101, 10000, 100, instructions<=+5%, 1",
-        "100, 10000,  99, instructions<=+5%, 1",
-        "100,  9999, 100, instructions<=+0%, 1"
+        "100, 10090, 40, instructions<=+5%, 0",
+        "100,  9910, 40, instructions<=+5%, 0",
+        "100, 10110, 40, instructions<=+5%, 1",
+        "101, 10000, 40, instructions<=+5%, 1",
+        "100, 10000, 39, instructions<=+5%, 1",
+        "100,  9999, 40, instructions<=+0%, 1"
     })
     void noiseInASharedJvmMustBeSmallAndFitIntoTheLimitsInBothDirections(
             long own, long library, long objects, String limit, int jvms) throws Exception {
@@ -196,10 +196,10 @@ final class TestCheckTest {
 
     @Test
     void anyChangeThatCouldBreakALimitIsConfirmedAgain() throws Exception {
-        Work shared = new Work(100, 10_050, 101);
+        Work shared = new Work(100, 10_050, 41);
         check(USUAL, USUAL);
         check(shared, USUAL);
-        for (Work other : List.of(new Work(101, 10_050, 101), new Work(100, 10_050, 102), new Work(100, 10_200, 101))) {
+        for (Work other : List.of(new Work(101, 10_050, 41), new Work(100, 10_050, 42), new Work(100, 10_200, 41))) {
             check(other, USUAL);
             assertThat(ownJvms).as(other.toString()).isEqualTo(1);
         }
@@ -213,24 +213,24 @@ final class TestCheckTest {
 
     @Test
     void aLimitWithoutRoomLeavesNoTolerance() throws Exception {
-        check(new Work(100, 10_050, 100), USUAL, "instructions<=+0%");
+        check(new Work(100, 10_050, 40), USUAL, "instructions<=+0%");
 
-        check(new Work(100, 10_051, 100), USUAL, "instructions<=+0%");
+        check(new Work(100, 10_051, 40), USUAL, "instructions<=+0%");
 
         assertThat(ownJvms).isEqualTo(1);
     }
 
     @Test
     void aTighterLimitIsCheckedInAJvmOfItsOwn() throws Exception {
-        Work shared = new Work(100, 10_050, 99);
-        check(shared, USUAL, "objects<=100");
+        Work shared = new Work(100, 10_050, 39);
+        check(shared, USUAL, "objects<=40");
 
-        assertThat(check(shared, USUAL, "objects<=99").document().exitCode()).isNotZero();
+        assertThat(check(shared, USUAL, "objects<=39").document().exitCode()).isNotZero();
     }
 
     @Test
     void aDamagedCacheEntryIsIgnored() throws Exception {
-        Work shared = new Work(100, 10_050, 101);
+        Work shared = new Work(100, 10_050, 41);
         check(USUAL, USUAL);
         check(shared, USUAL);
         try (Stream<Path> files = Files.list(folder.resolve("cache/results"))) {
@@ -242,7 +242,7 @@ final class TestCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cold.instructions<=100000000", "run.objects<=100000000", "retained.bytes<=0"})
+    @ValueSource(strings = {"cold.instructions<=100000000", "run.objects<=40000000", "retained.bytes<=0"})
     void limitsThatASharedJvmCannotCheckUseASeparateJvm(String limit) throws Exception {
         check(USUAL, USUAL);
 

@@ -48,7 +48,8 @@ final class StarterConfigurationTest {
         Program program = new Program(List.of("-Drows={size}", "-cp", ".", "shop.Main", "{n}", "{size}"), folder);
         ScenarioPlan plan = new ScenarioPlan("shop", program, List.of(), List.of(), ThreadFilter.standard())
                 .withSizes(Sizes.of(List.of(1L, 2L, 4L, 8L)).predicting(80));
-        String text = new StarterConfiguration(plan, 200, Optional.empty(), List.of(cost("shop", consumer(1, 1, 16))))
+        String text = new StarterConfiguration(
+                        plan, 200, Optional.empty(), List.of(cost("shop", consumer(1, 1, 16))), true)
                 .text(false);
 
         ScenarioPlan read = Configuration.read(
@@ -77,7 +78,11 @@ final class StarterConfigurationTest {
                 program,
                 new CountingRules(List.of(), List.of(), List.of(), ThreadFilter.standard(), Clock.WORK, List.of()));
         return new StarterConfiguration(
-                        plan.withMetrics(metrics), 1000, Optional.empty(), List.of(cost("shop", consumer(1, 1, 16))))
+                        plan.withMetrics(metrics),
+                        1000,
+                        Optional.empty(),
+                        List.of(cost("shop", consumer(1, 1, 16))),
+                        true)
                 .text(false);
     }
 }

@@ -171,4 +171,22 @@ final class LineGrowthTest {
                         new Line("odd", 2, "bbbb", 5).reaching("even", "Tariff.even", 9)))
                 .containsExactly("1  +8", "2  +4");
     }
+
+    @Test
+    void workThatHasLeftALineDoesNotHideItsNewCost() {
+        assertThat(grown(
+                        List.of(
+                                FIRST,
+                                new Line("fee", 2, "bbbb", 3)
+                                        .calling("Map.get", 900)
+                                        .calling("List.get", 10)
+                                        .calling("Map.put", 500)),
+                        FIRST,
+                        new Line("fee", 2, "cccc", 3)
+                                .calling("Map.get", 900)
+                                .calling("List.get", 10)
+                                .calling("String.trim", 50),
+                        new Line("fee", 3, "dddd", 0).calling("Map.put", 500)))
+                .containsExactly("2 calls String.trim +50");
+    }
 }

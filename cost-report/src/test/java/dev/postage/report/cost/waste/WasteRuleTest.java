@@ -33,8 +33,8 @@ final class WasteRuleTest {
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource({"9, 1", "8, 0"})
-    void findsAnObjectThatNearlyEveryMessageBuilds(int runs, int findings) {
+    @CsvSource({"9, 1", "1, 1", "0, 0"})
+    void findsAnObjectThatOneMessageInTenBuilds(int runs, int findings) {
         call("java.text.SimpleDateFormat#<init>", runs, work(9000));
         assertFinds(WasteRule.REBUILT_OBJECT, findings);
     }

@@ -59,7 +59,8 @@ final class DiagnosisTest {
         assertThat(text(leaking.after(copying(100).with("retained.objects", 0)))
                         .lines()
                         .limit(5))
-                .contains("  Likely memory leak: each message leaves 3 new classes in a class loader.");
+                .contains(
+                        "  Likely memory leak: each message leaves 3 new classes in a class loader, until Metaspace is full.");
     }
 
     @Test

@@ -31,13 +31,14 @@ final class BaselineNotesTest {
     }
 
     @Test
-    void namesDifferencesInTheEnvironmentIfTheCostChanged() throws Exception {
-        SampleProgram elsewhere = at(consumer(101, 1, 16), "b")
+    void namesDifferencesInTheEnvironmentOnlyIfTheCostFails() throws Exception {
+        SampleProgram elsewhere = at(consumer(9_000, 1, 16), "b")
                 .fingerprint("program.at.user", "b")
                 .fingerprint("program.at.host", "a");
         assertThat(Printed.unwrapped(table(elsewhere)))
                 .contains("raw: the baseline was recorded with a different working directory, a different user name,"
                         + " which can change the cost if the program reads it.\n");
+        assertThat(table(at(consumer(101, 1, 16), "b"))).startsWith("Passed").doesNotContain("different");
     }
 
     @Test

@@ -40,7 +40,9 @@ final class MetricWordsTest {
                         + " 1 round trip, 1 file write (1 byte),"
                         + " 1 file read (1 byte), 1 file sync, 1 other file operation, 1 SQL statement,"
                         + " 1 SQL row, 1 SQL commit,"
-                        + " 1 HTTP call, 1 wait (1 ms), 1 task handoff, 1 thread started, 1 instruction on other threads, 1 byte on other threads, 1 exception (1 stack frame),"
+                        + " 1 HTTP call, 1 wait (1 ms), 1 task handoff, 1 thread started, 1 instruction on other threads, 1 byte on other threads,"
+                        + " 1 SQL statement on other threads, 1 SQL commit on other threads, 1 HTTP call on other threads,"
+                        + " 1 file sync on other threads, 1 exception (1 stack frame), 1 class defined,"
                         + " 1 byte retained (1 object), 1 byte of direct memory retained, 1 write that TCP may delay,"
                         + " 1 lock taken, 1 shared lock, 1 instruction under shared locks, 1 shared read lock,"
                         + " 1 native call, 1 byte copied, 1 byte processed in bulk");

@@ -117,7 +117,9 @@ final class ConsumerWithoutRowTest {
 
     private static Cost withLine(Cost cost, MeasuredLine line) {
         return cost.withLines(new LineCosts(
-                new SteadyLines(List.of(line), Map.of(), Counts.ZERO, Map.of()), List.of(), Optional.empty()));
+                new SteadyLines(List.of(line), Map.of(), Counts.ZERO, Map.of(), List.of()),
+                List.of(),
+                Optional.empty()));
     }
 
     private static Judged judge(Cost before, Cost now) {

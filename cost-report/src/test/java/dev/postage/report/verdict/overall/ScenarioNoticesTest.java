@@ -39,14 +39,14 @@ final class ScenarioNoticesTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
-            a tripled count,                   exceptions,      1,  4,  ,                    true
-            a count that has not tripled,      exceptions,      1,  2,  ,                    false
+            a tripled count,                   sql.rows,        5,  20, ,                    true
+            a count that has not tripled,      sql.rows,        5,  14, ,                    false
             a few more of something cheap,     native.calls,    1,  50, ,                    false
             calls that the user asked for,     calls(Shop#add), 1,  4,  ,                    true
-            growth that the user allows,       exceptions,      1,  4,  exceptions<=+900%,   false
-            growth below a fixed limit,        exceptions,      1,  4,  exceptions<=10,      true
-            a limit on another metric,         exceptions,      1,  4,  instructions<=+900%, true
-            a failure that lists what grew,    exceptions,      1,  4,  instructions<=1,     false
+            growth that the user allows,       sql.rows,        5,  20, sql.rows<=+900%,     false
+            growth below a fixed limit,        sql.rows,        5,  20, sql.rows<=30,        true
+            a limit on another metric,         sql.rows,        5,  20, instructions<=+900%, true
+            a failure that lists what grew,    sql.rows,        5,  20, instructions<=1,     false
             one more read lock among many,     locks.read,      10, 11, ,                    true
             the same number of read locks,     locks.read,      10, 10, ,                    false
             """)
@@ -103,7 +103,7 @@ final class ScenarioNoticesTest {
 
     @Test
     void otherGrowthIsChargedToTheOwnMethodThatGrewMost() throws Exception {
-        assertThat(siteOf("exceptions")).isEqualTo("price");
+        assertThat(siteOf("calls(Shop#add)")).isEqualTo("price");
     }
 
     @ParameterizedTest(name = "{0}")

@@ -14,6 +14,7 @@ import dev.postage.report.result.TestSuite;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;
+import dev.postage.report.verdict.accept.AcceptedGrowth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,16 @@ public final class Advice {
     public static Optional<String> toAccept(Result report, Measured measured) {
         List<Limit> broken =
                 Breaches.ranked(measured).stream().map(LimitCheck::limit).toList();
+        if (report.differences().isEmpty()
+                && report.acceptances().isEmpty()
+                && measured.judgement().obstacles().isEmpty()
+                && !broken.isEmpty()
+                && broken.stream().allMatch(AcceptedGrowth::canSettle)) {
+            return Optional.of(
+                    measured.comesFromTest()
+                            ? "If this cost is intended, run the test with -Dpostage.cost=accept."
+                            : "If this cost is intended, add --accept, as in 'postage check --accept'.");
+        }
         String renewal = measured.comesFromTest()
                 ? "update the baseline with -Dpostage.cost=save-baseline"
                 : "save baseline " + measured.judgement().baselineName() + " again";

@@ -18,8 +18,8 @@ import java.util.function.Function;
 public final class Diagnosis {
     /** The most specific come first. Only the first sentence precedes the lines. */
     private static final List<Function<Measured, List<Text>>> CAUSES = List.of(
-            LeakHolders::of,
             HiddenCosts::leakedClasses,
+            LeakHolders::of,
             PeerSections::diagnosis,
             StatementChanges::first,
             ThreadGrowth::of);
@@ -69,6 +69,7 @@ public final class Diagnosis {
     /** The lesser costs that come with the leading one. They follow the numbers. */
     public static Content sideEffects(Measured measured) {
         return paragraphs(HiddenCosts.of(measured))
+                .add(paragraphs(GrowthPattern.of(measured)))
                 .add(paragraphs(SharedLocks.lead(measured) ? List.of() : SharedLocks.of(measured)));
     }
 

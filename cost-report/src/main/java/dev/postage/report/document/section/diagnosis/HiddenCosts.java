@@ -42,16 +42,17 @@ final class HiddenCosts {
         return check.limit().measure().id();
     }
 
-    /** A heap dump omits the fields of {@code Class} objects, so it may show no holder for what new classes retain. */
+    /** What holds the rest of such a leak is usually a table of the JDK, which says nothing about its cause. */
     static List<Text> leakedClasses(Measured measured) {
         boolean leaks = MetricFormatter.broken(measured).stream()
                 .anyMatch(metric -> metric.type().isRetained());
         return measured.metricDetails().items().stream()
-                .filter(_ -> leaks && LeakHolders.holders(measured).isEmpty())
+                .filter(_ -> leaks)
                 .filter(item -> item.metric().type() == MetricType.RETAINED_OBJECTS
                         && item.item().equals(Class.class.getName()))
-                .map(item -> Text.of("Likely memory leak: each message leaves "
-                        + counted(item.steady(), "new class", "new classes") + " in a class loader."))
+                .map(item -> Text.of(
+                        "Likely memory leak: each message leaves " + counted(item.steady(), "new class", "new classes")
+                                + " in a class loader, until Metaspace is full."))
                 .toList();
     }
 

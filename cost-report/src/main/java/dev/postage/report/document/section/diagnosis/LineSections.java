@@ -7,6 +7,7 @@ import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.section.table.Cells;
 import dev.postage.report.document.section.table.MethodTables;
+import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.LineFormatter;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
@@ -67,6 +68,12 @@ public final class LineSections {
     }
 
     private static String label(Measured measured) {
+        if (Breaches.ranked(measured).stream()
+                .allMatch(check -> check.limit().measure().isOfSomeMessages())) {
+            return measured.culprits().compared()
+                    ? "Other lines that grew in those messages:"
+                    : "Your most expensive lines in those messages:";
+        }
         if (measured.culprits().compared()) {
             return "Other lines that grew" + (measured.culprits().cold() ? " in the cold start:" : ", per message:");
         }

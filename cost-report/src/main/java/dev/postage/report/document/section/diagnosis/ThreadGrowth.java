@@ -19,6 +19,7 @@ import dev.postage.report.document.text.ThreadNotes;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.Result;
 import dev.postage.report.verdict.MethodGrowth;
+import dev.postage.report.verdict.Severity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -55,9 +56,7 @@ public final class ThreadGrowth {
     }
 
     private static Optional<MetricId> background(List<MetricId> metrics) {
-        return Stream.of(BackgroundCost.METRIC, BackgroundCost.BYTES)
-                .filter(metrics::contains)
-                .findFirst();
+        return BackgroundCost.METRICS.stream().filter(metrics::contains).min(Comparator.comparingInt(Severity::rank));
     }
 
     private static Text uncounted(Measured measured, MetricId metric) {

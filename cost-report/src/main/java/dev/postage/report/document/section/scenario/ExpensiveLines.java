@@ -229,9 +229,12 @@ public final class ExpensiveLines {
                         .then(": " + String.join(" ", Savings.sentences(waste, Counts.ZERO, total))));
             }
         }
+        boolean advises = entries.stream().anyMatch(entry -> !entry.advice.isEmpty())
+                || TestedLineSections.of(report).stream()
+                        .anyMatch(suite -> !suite.lines().advice().isEmpty());
         return new Content()
                 .items(report.differences().isEmpty() ? items : List.of())
-                .toSection("Advice", Tone.STRONG, Prominence.LEAD);
+                .toSection(advises ? "Advice" : "Where the cost goes", Tone.STRONG, Prominence.LEAD);
     }
 
     /** A table for each scenario, with a column for the advice. */

@@ -11,6 +11,7 @@ import dev.postage.report.document.layout.LineCharts.Chart;
 import dev.postage.report.document.layout.LineCharts.Point;
 import dev.postage.report.document.layout.LineCharts.Series;
 import dev.postage.report.document.layout.LineCharts.Tick;
+import dev.postage.report.document.section.table.Axes;
 import dev.postage.report.document.section.table.Sides;
 import dev.postage.report.document.text.Durations;
 import dev.postage.report.document.text.Formulas;
@@ -18,24 +19,18 @@ import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.result.SizeDetails;
 import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Charts of cost against size. A prediction gets a chart of its own, because it would squeeze the measured points into a corner. */
 record SizeCharts(SizeDetails details, Sides sides) {
     private static final int MAX_OPEN = 2;
-    private static final int MAX_INTERVALS = 5;
     private static final int SEGMENTS = 32;
-    private static final List<String> MAGNITUDES = List.of("", "k", "M", "G", "T", "P", "E");
-
     /** The metrics that changed class or grow fastest come first, and the others are folded under this ID. */
     Content of(String id) {
         List<Chart> charts = SizeSections.growing(details).stream()
@@ -80,9 +75,9 @@ record SizeCharts(SizeDetails details, Sides sides) {
                 .flatMap(line -> Stream.concat(line.measured().stream(), line.predicted().stream()))
                 .toList();
         Function<BigDecimal, String> cost =
-                value -> metric.type().isTime() ? Durations.of(value) : compact(Formulas.scaled(metric, value));
-        List<Tick> sizes = ticks(points.stream().map(point -> BigDecimal.valueOf(point.x())), SizeCharts::compact);
-        return new Chart(title, "size n", sizes, ticks(points.stream().map(Point::y), cost), series);
+                value -> metric.type().isTime() ? Durations.of(value) : Axes.compact(Formulas.scaled(metric, value));
+        List<Tick> sizes = Axes.ticks(points.stream().map(point -> BigDecimal.valueOf(point.x())), Axes::compact);
+        return new Chart(title, "size n", sizes, Axes.ticks(points.stream().map(Point::y), cost), series);
     }
 
     private List<Series> series(Curve now, Optional<Long> predicted) {
@@ -119,27 +114,5 @@ record SizeCharts(SizeDetails details, Sides sides) {
                         curve.formula().orElseThrow().at(size),
                         "Predicted at size " + Numbers.whole(size) + ": " + Formulas.predicted(curve, size)))
                 .toList();
-    }
-
-    /** From zero to the highest value or just beyond, in steps of 1, 2 or 5 times a power of ten. */
-    private static List<Tick> ticks(Stream<BigDecimal> values, Function<BigDecimal, String> label) {
-        BigDecimal highest = values.reduce(BigDecimal.ONE, BigDecimal::max);
-        BigDecimal least = highest.divide(BigDecimal.valueOf(MAX_INTERVALS), MathContext.DECIMAL64);
-        BigDecimal step = Stream.of(1, 2, 5, 10)
-                .map(factor -> BigDecimal.valueOf(factor).scaleByPowerOfTen(least.precision() - least.scale() - 1))
-                .filter(candidate -> candidate.compareTo(least) >= 0)
-                .findFirst()
-                .orElseThrow();
-        return IntStream.rangeClosed(
-                        0, highest.divide(step, 0, RoundingMode.CEILING).intValue())
-                .mapToObj(i -> step.multiply(BigDecimal.valueOf(i)))
-                .map(value -> new Tick(value, value.signum() == 0 ? "0" : label.apply(value)))
-                .toList();
-    }
-
-    /** For example {@code 1.5M}. */
-    private static String compact(BigDecimal value) {
-        int magnitude = Math.max(0, Math.min(MAGNITUDES.size() - 1, (value.precision() - value.scale() - 1) / 3));
-        return Numbers.brief(value.movePointLeft(3 * magnitude)) + MAGNITUDES.get(magnitude);
     }
 }
