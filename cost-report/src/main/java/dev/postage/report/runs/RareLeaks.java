@@ -71,6 +71,8 @@ public record RareLeaks(Run smaller, Run larger) {
                 suspects.put(type, growth);
             }
         }
+        // the JVM interns strings whenever it compiles a method
+        suspects.remove(LiveMemory.INTERNED);
         return suspects;
     }
 

@@ -36,6 +36,14 @@ final class RareLeaksTest {
     }
 
     @Test
+    void theStringsThatTheJvmInternsAreNoLeak() throws RunException {
+        String strings = LiveMemory.INTERNED;
+
+        assertThat(new RareLeaks(run(1000, strings, 500), run(2000, strings, 534)).areSuspected())
+                .isFalse();
+    }
+
+    @Test
     void theJdkMayAddAFewEntriesToItsCollections() throws RunException {
         String entry = "java.util.HashMap$Node";
 

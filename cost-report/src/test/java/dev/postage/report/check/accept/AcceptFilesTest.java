@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.baseline.Baselines;
+import dev.postage.report.baseline.Recorded;
 import dev.postage.report.sample.SampleMessages;
+import dev.postage.report.sample.StoredRelease;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.accept.AcceptedGrowth;
 import java.io.IOException;
@@ -105,5 +108,22 @@ final class AcceptFilesTest {
 
     private AcceptFiles files() {
         return new AcceptFiles(folder);
+    }
+
+    @Test
+    void storedFilesOfVersionOneAreReadWhole() throws IOException {
+        Baselines stored = new Baselines(new StoredRelease("5aca9d82").files().resolve("baselines"));
+        Recorded saved = stored.read("main").scenarios().get("till");
+        Recorded accepted = AcceptFiles.of(stored, "main")
+                .addedTo(stored.read("main"))
+                .scenarios()
+                .get("till");
+
+        assertThat(saved.breakdown().messages().orElseThrow().of("instructions", 999))
+                .isEqualTo(7_213);
+        assertThat(accepted.breakdown().messages().orElseThrow().of("instructions", 999))
+                .isEqualTo(21_213);
+        assertThat(accepted.figures().steady().instructions()).isEqualTo(7_193_610);
+        assertThat(accepted.breakdown().accepted()).containsOnlyKeys("Till#refund");
     }
 }
