@@ -73,8 +73,8 @@ public record ScenarioCommands(
         if (!options.hasScenarios()) {
             command.log()
                     .info()
-                    .accept(
-                            "No postage.yaml found. To accept the costs of @MessageCost tests, run them with -Dpostage.cost=accept");
+                    .accept("No postage.yaml found. To accept the costs of @MessageCost tests,"
+                            + " run them with -Dpostage.cost=accept");
             return;
         }
         measure("check", List.of("--accept", "--baseline", options.baselineName()), Map.of())

@@ -28,7 +28,7 @@ public final class PostageLoopFinder {
     /**
      * Asks for snapshots after these iterations, counted from 1; to be called just before counting begins.
      *
-     * @param loop the only candidate, if an earlier run has found it; otherwise -1
+     * @param loop the only candidate; -1 if every loop is one
      */
     public static void snapshotAfter(long first, long last, int loop) {
         firstMark = first;

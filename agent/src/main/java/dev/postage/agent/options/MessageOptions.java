@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param log where the cost of each steady message goes (option {@code messages})
  * @param only the numbers of some steady messages, from 1, in ascending order. A call tree has only these, and the
  *     peak memory is measured in these too
- * @param loop the message loop that an earlier run has found; -1 if it is to be looked for
+ * @param loop the number of the message loop; -1 if it is to be looked for
  * @param loopClasses the binary names of the classes without {@code main} whose loops may be the message loop
  * @param peak present if the peak memory of a message is measured
  */

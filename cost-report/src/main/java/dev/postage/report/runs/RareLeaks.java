@@ -33,7 +33,7 @@ public record RareLeaks(Run smaller, Run larger) {
         return smaller.n() + (larger.n() - smaller.n()) / THIRD_RUN_DIVISOR + 2;
     }
 
-    /** The retained objects and bytes, with their {@link Items}, of the types that a run of {@link #between} confirms. */
+    /** The retained memory, with its {@link Items}, of the types that a run of {@link #between} confirms. */
     public Counts confirmedBy(Run third) {
         if (third.live().isEmpty()) {
             return Counts.ZERO;

@@ -39,10 +39,10 @@ public record Limit(Measure measure, Bound bound, Origin origin, Optional<Comple
 
     /**
      * Parses a scenario's limit: {@code METRIC<=VALUE}. The metric is the label of any {@link MetricId}, such as
-     * {@code objects} or {@code sql.statements}, for the steady cost; prefix it with {@code cold.} or {@code run.} for whole runs,
-     * or with {@code max.} for single messages, and add {@code [KIND]} for one kind of them. The value is a number,
-     * growth over the baseline ({@code +P%}), growth with a floor ({@code +P%+F}), or a required improvement ({@code
-     * -P%}). For {@code time}, numbers and floors are nanoseconds unless they have a unit, as in {@code 2us}. A
+     * {@code objects} or {@code sql.statements}, for the steady cost; prefix it with {@code cold.} or {@code run.} for
+     * whole runs, or with {@code max.} for single messages, and add {@code [KIND]} for one kind of them. The value is a
+     * number, growth over the baseline ({@code +P%}), growth with a floor ({@code +P%+F}), or a required improvement
+     * ({@code -P%}). For {@code time}, numbers and floors are nanoseconds unless they have a unit, as in {@code 2us}. A
      * {@linkplain Complexity#key() class} such as {@code linear} limits the growth with the size of a message.
      *
      * @param origin where the limit was set

@@ -36,7 +36,7 @@ import java.util.Optional;
  * @param messages how much more each message costs; empty if that is unknown
  */
 public record AcceptedGrowth(Map<String, Counts> causes, Optional<MessageCounts> messages) {
-    /** Whether accepting an amount can settle a broken limit. A limit on anything else must be changed or saved again. */
+    /** Whether accepting an amount can settle a broken limit. Any other must be changed or saved again. */
     public static boolean canSettle(Limit limit) {
         return limit.bound() instanceof Bound.Growth growth
                 && growth.percent().signum() >= 0
