@@ -21,3 +21,5 @@ assert summary.count { it =~ /<sub>Postage, / } == 3
 
 assert text('shop/target/postage/row.html').contains('"shop.Till"')
 assert text('unknown.log').contains("No project in this build has a scenario named 'column'. Available scenarios: row (in shop).")
+
+assert text('accept.log') =~ /row +[\d.]+ +2\.0 +112\.0 .* pass/

@@ -131,6 +131,10 @@ final class PostagePluginIT {
                         "A message costs more than its limit");
         assertThat(report()).contains("112.0");
 
+        gradle.passes("postageAccept", "postageCheck");
+        writeTill("kept = new byte[64]; kept = new long[8];");
+        assertThat(gradle.fails("postageCheck")).contains("If that is intended, run 'gradle postageAccept'");
+
         gradle.passes("postageFlame", "--scenario", "row");
         assertThat(folder.resolve("shop/build/postage/row.html")).content().contains("\"Till\"", "\"add()\"");
         assertThat(gradle.fails("postageFlame", "-Ppostage.scenario=column"))

@@ -227,6 +227,9 @@ public final class PostageThread extends PostageLock {
     /** The next entry in its list of such threads. */
     PostageThread nextLeft;
 
+    /** Copies of its pages from when the meter of messages last read them; null before that. */
+    public long[][] pagesAsRead;
+
     /** Creates primary counters. */
     PostageThread(Thread thread, long[][] counts) {
         this.thread = thread;

@@ -56,6 +56,14 @@ public record BaselineFile(String name, boolean exists, SortedMap<String, Record
         return new BaselineFile(name, exists, all);
     }
 
+    /** The same baseline, strict in the scenarios that are strict in an earlier one. */
+    public BaselineFile asStrictAs(BaselineFile earlier) {
+        TreeMap<String, Recorded> all = new TreeMap<>(scenarios);
+        all.replaceAll((scenario, entry) ->
+                earlier.scenario(scenario).entry().filter(Recorded::isStrict).isPresent() ? entry.strict() : entry);
+        return new BaselineFile(name, exists, all);
+    }
+
     /** Whether it has scenarios, and all of them were measured without a compiler. */
     public boolean wasInterpreted() {
         return !scenarios.isEmpty()

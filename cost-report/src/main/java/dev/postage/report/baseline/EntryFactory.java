@@ -23,7 +23,7 @@ final class EntryFactory {
         boolean varies = cost.scenario().expectation() == Expectation.VARIES
                 && cost.stability().repeats().size() > 1;
         RunMetadata metadata =
-                cost.runs().metadata().with(new RunMetadata.Markers(/* converted= */ false, varies, Optional.empty()));
+                cost.runs().metadata().with(new RunMetadata.Markers(/* converted= */ false, varies, /* strict= */ false, Optional.empty()));
         RecordedScope scope =
                 new RecordedScope(withNamedMethods(metadata, cost), Recorded.CoverageSize.of(cost.runs()), Set.of());
         RecordedBreakdown breakdown = new RecordedBreakdown(

@@ -112,7 +112,8 @@ record EntryUpdate(Recorded earlier, Recorded now) {
         renewed.keySet().retainAll(ALWAYS_RENEWED);
         Map<String, String> entries = StoredMetadata.write(earlier.metadata());
         entries.putAll(renewed);
-        return StoredMetadata.read(entries);
+        RunMetadata kept = StoredMetadata.read(entries);
+ return kept.with(kept.markers().withStrict(now.isStrict()));
     }
 
     /** Whether both would list the same methods and types by name. Otherwise the earlier lines do not fit the new prefixes. */

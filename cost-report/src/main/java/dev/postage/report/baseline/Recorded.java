@@ -251,7 +251,13 @@ public record Recorded(
                 ? DefaultLimit.of(LimitProfile.PROGRAM_STRICT, List.of(limit.metric()))
                         .getFirst()
                 : limit);
-        return new Recorded(figures, spread, scaling, breakdown, scope, limits);
+        RunMetadata marked = metadata().with(metadata().markers().withStrict(true));
+        return new Recorded(figures, spread, scaling, breakdown, scope.with(marked), limits);
+    }
+
+    /** Whether it has the strict default limits because the user asked for them. */
+    public boolean isStrict() {
+        return metadata().markers().strict();
     }
 
     Recorded with(RecordedBreakdown other) {

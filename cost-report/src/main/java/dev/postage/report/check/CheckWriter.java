@@ -35,7 +35,7 @@ import java.util.Set;
  * @param baseline the name to save the costs under
  * @param renews whether to show how the costs differ from those that they replace
  * @param needsLimits whether a scenario without a limit or a baseline keeps the result from passing
- * @param strict whether a saved baseline gets the strict default limits
+ * @param strict whether a saved baseline gets the strict default limits; empty to keep each scenario's choice
  * @param noAdvice the lines and methods whose waste is left out
  */
 public record CheckWriter(
@@ -44,7 +44,7 @@ public record CheckWriter(
         Optional<String> baseline,
         boolean renews,
         boolean needsLimits,
-        boolean strict,
+        Optional<Boolean> strict,
         List<Glob> noAdvice) {
 
     /**
@@ -146,7 +146,8 @@ public record CheckWriter(
         AcceptFiles accepted = AcceptFiles.of(baselines, name);
         List<String> unaccepted = UnacceptedGrowth.of(report.judged(), accepted.addedTo(earlier));
         BaselineFile measured = BaselineFile.of(name, costs);
-        BaselineFile saved = (strict ? measured.strict() : measured).keeping(earlier);
+        BaselineFile saved = strict.map(isStrict -> isStrict ? measured.strict() : measured)
+ .orElseGet(() -> measured.asStrictAs(earlier)).keeping(earlier);
         Path file = baselines.write(saved);
         int folded = accepted.remove(scenario ->
                 measured.scenarios().containsKey(scenario) || !saved.scenarios().containsKey(scenario));

@@ -113,7 +113,7 @@ public final class ConfigurationStarter {
         ScenarioAppender.requireValid(file, text);
         OutputFile.write(file, text);
         if (baseline.isPresent()) {
-            new CheckWriter(writer, baselines, Optional.empty(), false, false, strict, List.of())
+            new CheckWriter(writer, baselines, Optional.empty(), false, false, Optional.of(strict), List.of())
                     .save(report, baseline.get(), Set.of());
         }
         console.err()

@@ -28,9 +28,14 @@ public record RunMetadata(
      *
      * @param converted whether it comes from an older version of the format
      * @param declaredToVary whether the scenario was declared to vary, and was recorded with its spread
+     * @param strict whether the user asked for the strict default limits
      * @param sharedTotals the steady totals of a test in a shared JVM, if they differed from those in its own
      */
-    public record Markers(boolean converted, boolean declaredToVary, Optional<Counts> sharedTotals) {}
+    public record Markers(boolean converted, boolean declaredToVary, boolean strict, Optional<Counts> sharedTotals) {
+        public Markers withStrict(boolean isStrict) {
+            return new Markers(converted, declaredToVary, isStrict, sharedTotals);
+        }
+    }
 
     public RunMetadata with(Fingerprint other) {
         return new RunMetadata(other, observations, warnings, serviceRow, markers);

@@ -1,5 +1,6 @@
 package dev.postage.report.it;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.Amount;
@@ -26,11 +27,11 @@ final class CallsMetricIT {
 
     @Test
     void oneMoreCallBreaksItsLimitAndIsShownEverywhere() throws Exception {
-        configure(2);
+        configure("{env:ARTICLES}");
         run("bench-code", "--save-baseline", "main").ends(0);
         assertThat(folder.resolve("baselines/main.txt")).content().contains(LOOK_UP, DISCOUNT);
 
-        configure(3);
+        configure("3");
         CommandLineRun grown = run(
                         "bench-code",
                         "--baseline=main",
@@ -62,13 +63,13 @@ final class CallsMetricIT {
 
     @Test
     void aMisspeltMethodIsAnErrorAndNotZero() throws Exception {
-        configure(2);
+        configure("2");
         CommandLineRun failed = run("bench-code", "--limit=*:calls(" + TILL + ".Prices#lookup)<=0")
                 .ends(1);
         assertThat(failed.out() + failed.err()).contains("cannot count calls(" + TILL + ".Prices#lookup)", "lookUp");
     }
 
-    private void configure(int articles) throws IOException {
+    private void configure(String articles) throws IOException {
         Files.writeString(folder.resolve("postage.yaml"), """
                 schema: 2
                 messages: 12
@@ -76,7 +77,7 @@ final class CallsMetricIT {
                 scenarios:
                   - name: till
                     main: %s
-                    arguments: ["%d", "{n}"]
+                    arguments: ["%s", "{n}"]
                     delivery: %2$s#handle
                     limits: [%s<=2]
                     metrics: %s
@@ -85,7 +86,7 @@ final class CallsMetricIT {
     }
 
     private CommandLineRun run(String... arguments) throws IOException {
-        return CommandLineRun.of(folder, arguments);
+        return CommandLineRun.of(folder, Map.of("ARTICLES", "2"), console -> console.execute(arguments));
     }
 
     private static MetricId metric(String label) {

@@ -45,6 +45,19 @@ final class PlainCheckIT {
     }
 
     @Test
+    void aBaselineStaysStrictUntilItIsSavedWithNoStrict() throws Exception {
+        configure(Napper.class, "50", "limits: []");
+        Path baseline = folder.resolve("baselines/main.txt");
+        check("--save-baseline", "main", "--strict").ends(0);
+
+        check("--save-baseline", "main").ends(0);
+        assertThat(baseline).content().contains(" objects<=+0% ");
+
+        check("--save-baseline", "main", "--no-strict").ends(0);
+        assertThat(baseline).content().contains(" objects<=+2% ").doesNotContain("strict");
+    }
+
+    @Test
     void givesNoVerdictIfARunFindsTheMessagesOfAnEarlierOne() throws Exception {
         Files.createDirectory(folder.resolve("store"));
         configure(Archive.class, "counted", "limits: [file.writes<=0.5]");

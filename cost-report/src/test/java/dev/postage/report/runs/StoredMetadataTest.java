@@ -47,7 +47,7 @@ final class StoredMetadataTest {
                         new Workload(new TreeMap<>(Map.of("1", "3f2a", "stdin", "*")), Map.of())));
         assertThat(read.warnings()).isEqualTo(new Warnings(17, Optional.of("Netty 9 is not supported.")));
         assertThat(read.serviceRow()).hasValue(new ServiceRow("shop", "GET /orders"));
-        assertThat(read.markers()).isEqualTo(new Markers(true, true, Optional.of(new Counts(300, 20, 640))));
+        assertThat(read.markers()).isEqualTo(new Markers(true, true, false, Optional.of(new Counts(300, 20, 640))));
     }
 
     @Test

@@ -1,5 +1,8 @@
 package dev.postage.report.verdict;
 
+import dev.postage.report.cost.Cost;
+import java.util.Optional;
+import dev.postage.report.sample.SampleMessages;
 import static dev.postage.report.sample.SampleMessages.baseline;
 import static dev.postage.report.sample.SampleMessages.broken;
 import static dev.postage.report.sample.SampleMessages.judge;
@@ -44,6 +47,15 @@ final class MessageLimitsTest {
 
         assertThat(broken(judge(before, message -> message % 128 == 3 ? 50_000 : 0)))
                 .isEmpty();
+    }
+
+    @Test
+    void loadingAClassIsOneTimeWorkUnlessManyMessagesDoIt() throws Exception {
+        Judge judge = new Judge(Optional.of(baseline(_ -> 0)), List.of());
+        for (int messages : List.of(9, 10)) {
+            Cost cost = SampleMessages.cost(message -> message < messages ? 9_000 : 0, message -> message < messages ? 1 : 0);
+            assertThat(broken(judge.judge(cost, List.of()))).hasSize(messages == 10 ? 1 : 0);
+        }
     }
 
     @Test

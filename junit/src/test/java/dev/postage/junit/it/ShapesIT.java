@@ -105,6 +105,26 @@ class ShapesIT {
                 .doesNotContain("TillTest");
     }
 
+    @Test
+    void acceptsOneCostAndStillFailsOnTheNext() throws IOException, InterruptedException {
+        String source = """
+                package shop;
+                class TillTest { @dev.postage.junit.MessageCost(messages = 10) void adds() { Till.add(); } }
+                class Till { static Object kept; static void add() { kept = new int[4]; %s } }""";
+        compileAndRun("TillTest", source.formatted(""));
+        String saved = Files.readString(baseline("TillTest"));
+
+        String grown = source.formatted("kept = new byte[64];");
+        Console.Ended accepted = compileAndRun("TillTest", grown, "-Dpostage.cost=accept");
+        assertThat(accepted.exitCode()).as(accepted.out()).isZero();
+        assertThat(baseline("TillTest")).hasContent(saved);
+        assertThat(compileAndRun("TillTest", grown).exitCode()).isZero();
+
+        Console.Ended further = compileAndRun("TillTest", source.formatted("kept = new byte[64]; kept = new long[8];"));
+        assertThat(further.exitCode()).isEqualTo(1);
+        assertThat(further.out()).contains("-Dpostage.cost=accept");
+    }
+
     private Path baseline(String test) {
         return project.resolve("src/test/postage/shop." + test + ".txt");
     }

@@ -1,11 +1,9 @@
 package dev.postage.agent.collect.messages;
 
+import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.collect.classes.TypeSizes;
 import dev.postage.agent.counts.MessageLog;
-import dev.postage.agent.sites.AllocationSite;
-import dev.postage.agent.sites.ClassSites;
-import dev.postage.agent.sites.MethodSite;
-import dev.postage.agent.sites.MetricSite;
 import dev.postage.agent.sites.SiteRegistry;
 import java.util.Arrays;
 
@@ -18,13 +16,13 @@ final class Columns {
     static final int OBJECTS = 1;
     static final int BYTES = 2;
     static final int FIRST_USES = 3;
-    private static final int FIRST_METRIC = 4;
+    static final int FIRST_METRIC = 4;
 
     private final SiteRegistry registry;
     private final int firstSite;
 
-    /** By class number, pairs of a slot and the column that it adds to; null until the class has run. */
-    private int[][] plans = {};
+    /** By class number; null until the class has run. */
+    private PagePlan[] plans = {};
 
     /** The class number and the allocated type of each site that has a column. */
     private int[] siteClasses = {};
@@ -35,9 +33,13 @@ final class Columns {
     /** The sizes of those types in bytes; 0 until they are needed. */
     private long[] siteBytes = {};
 
+    /** The sums of all readings, by column. */
+    long[] sums;
+
     Columns(SiteRegistry registry) {
         this.registry = registry;
         this.firstSite = FIRST_METRIC + registry.metrics().size();
+        this.sums = new long[firstSite];
     }
 
     /** How many columns are not sites. */
@@ -66,21 +68,36 @@ final class Columns {
         return siteBytes[site];
     }
 
-    /** Adds the pages of a thread, which may be running. Returns the sums, in a longer array if need be. */
-    long[] add(long[][] pages, long[] sums) {
-        long[] all = widened(sums, firstSite);
+    /**
+     * Adds what a thread, which may be running, has counted since it was last read. The first reading is only the
+     * starting point.
+     */
+    void add(PostageThread state, boolean isFirstReading) {
+        long[][] pages = PostagePages.of(state, null);
+        if (state.pagesAsRead == null || state.pagesAsRead.length < pages.length) {
+            long[][] longer = new long[pages.length][];
+            if (state.pagesAsRead != null) {
+                System.arraycopy(state.pagesAsRead, 0, longer, 0, state.pagesAsRead.length);
+            }
+            state.pagesAsRead = longer;
+        }
+        long[][] asRead = state.pagesAsRead;
         for (int number = 0; number < pages.length; number++) {
             long[] page = pages[number];
-            if (page != null) {
-                int[] plan = plan(number);
-                all = widened(all, firstSite + sites);
-                for (int i = 0; i < plan.length; i += 2) {
-                    all[plan[i + 1]] += page[plan[i]];
-                }
+            if (page == null) {
+                continue;
             }
+            if (asRead[number] == null) {
+                asRead[number] = isFirstReading ? plan(number).copyOf(page) : new long[page.length + 1];
+            }
+            plan(number).addGrowth(page, asRead[number]);
         }
-        all[FIRST_USES] = registry.size();
-        return all;
+    }
+
+    /** The sums of all readings, by column; the next reading changes them. */
+    long[] sums() {
+        sums[FIRST_USES] = registry.size();
+        return sums;
     }
 
     /** The array if it is long enough, or else a copy with room to spare. */
@@ -93,53 +110,25 @@ final class Columns {
         return longer;
     }
 
-    int[] plan(int number) {
+    PagePlan plan(int number) {
         if (number >= plans.length) {
             plans = Arrays.copyOf(plans, 2 * number + 1);
         }
         if (plans[number] == null) {
-            plans[number] = planOf(number, registry.entry(number).sites());
+            plans[number] = new PagePlan(this, number, registry.entry(number).sites());
         }
         return plans[number];
     }
 
-    /** The pages of types and items only repeat what methods have counted. */
-    private int[] planOf(int number, ClassSites layout) {
-        Object[] methods = layout.methods().toArray();
-        Object[] allocations = layout.allocations().toArray();
-        Object[] metrics = layout.metrics().toArray();
-        int[] plan = new int[methods.length == 0 ? 0 : 2 * (methods.length + 2 * allocations.length + metrics.length)];
-        int next = 0;
-        for (int i = 0; i < methods.length; i++) {
-            next = put(plan, next, ((MethodSite) methods[i]).slot(), INSTRUCTIONS);
-        }
-        for (int i = 0; i < allocations.length && methods.length > 0; i++) {
-            AllocationSite site = (AllocationSite) allocations[i];
-            next = put(plan, next, site.slot(), OBJECTS);
-            next = site.measured()
-                    ? put(plan, next, site.slot() + 1, BYTES)
-                    : put(plan, next, site.slot(), addSite(number, site.type()));
-        }
-        for (int i = 0; i < metrics.length && methods.length > 0; i++) {
-            MetricSite site = (MetricSite) metrics[i];
-            next = put(plan, next, site.slot(), FIRST_METRIC + site.metric());
-        }
-        return plan;
-    }
-
-    private static int put(int[] plan, int index, int slot, int column) {
-        plan[index] = slot;
-        plan[index + 1] = column;
-        return index + 2;
-    }
-
-    private int addSite(int number, String type) {
+    /** Returns the column of a new site. */
+    int addSite(int number, String type) {
         if (sites == siteClasses.length) {
             siteClasses = Arrays.copyOf(siteClasses, 2 * sites + 1);
             siteTypes = Arrays.copyOf(siteTypes, 2 * sites + 1);
         }
         siteClasses[sites] = number;
         siteTypes[sites] = type;
-        return firstSite + sites++;
+        sums = widened(sums, firstSite + sites + 1);
+ return firstSite + sites++;
     }
 }

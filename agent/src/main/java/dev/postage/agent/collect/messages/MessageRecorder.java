@@ -2,7 +2,6 @@ package dev.postage.agent.collect.messages;
 
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostageMessages;
-import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.collect.classes.TypeSizes;
 import dev.postage.agent.counts.MessageLog;
@@ -32,8 +31,7 @@ public final class MessageRecorder extends PostageMessages {
     /** One for each loop that may still turn out to be the message loop, or the one of a named handler. */
     private final List<MessageSeries> series = new ArrayList<>();
 
-    private long[] ofEndedThreads = {};
-    private long[] reading = {};
+    private boolean hasRead;
     private long messages;
 
     /** The thread of the message that is under way, or null. */
@@ -61,7 +59,7 @@ public final class MessageRecorder extends PostageMessages {
                 new MethodSite("", "", 0, 0),
                 ClassSites.ofType(""),
                 new MetricSite(0, 0, 0, ""),
-                new MessageSeries(NO_LOOP, reading, 0));
+                new MessageSeries(NO_LOOP, trial.sums(), 0));
     }
 
     @Override
@@ -119,19 +117,16 @@ public final class MessageRecorder extends PostageMessages {
         keepsEndedThreads = true;
         for (PostageThread state = takeEndedThread(); state != null; state = takeEndedThread()) {
             if (isCounted(state)) {
-                ofEndedThreads = columns.add(PostagePages.of(state, null), ofEndedThreads);
+                columns.add(state, !hasRead);
             }
-        }
-        reading = Columns.widened(reading, ofEndedThreads.length);
-        for (int i = 0; i < reading.length; i++) {
-            reading[i] = i < ofEndedThreads.length ? ofEndedThreads[i] : 0;
         }
         for (PostageThread state : threads()) {
             if (!state.leftMessages && isCounted(state)) {
-                reading = columns.add(PostagePages.of(state, null), reading);
+                columns.add(state, !hasRead);
             }
         }
-        return reading;
+        hasRead = true;
+        return columns.sums();
     }
 
     private boolean isCounted(PostageThread state) {

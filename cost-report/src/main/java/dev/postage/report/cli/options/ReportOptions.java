@@ -74,8 +74,9 @@ public final class ReportOptions {
 
     @Option(
             names = "--strict",
-            description = "Fail on one more object, instead of 2 %% more. A saved baseline keeps that.")
-    private boolean strict;
+            negatable = true,
+ description = "Fail on one more object, instead of 2 %% more. A baseline stays strict until it is saved with --no-strict.")
+    private Optional<Boolean> strict = Optional.empty();
 
     @Option(
             names = "--json",
@@ -191,6 +192,9 @@ public final class ReportOptions {
         if (accept && saved.isPresent()) {
             throw new UsageException("--save-baseline accepts all growth, and --accept only what fails. Leave one out");
         }
+        if (strict.equals(Optional.of(false)) && saved.isEmpty()) {
+            throw new UsageException("--no-strict changes the limits that a baseline stores, so it needs --save-baseline");
+        }
         Optional<String> chosen = baseline.choose(usable, session.console());
         if (accept && chosen.isEmpty()) {
             throw new UsageException("--accept needs a baseline. Save one with --save-baseline main");
@@ -198,7 +202,7 @@ public final class ReportOptions {
         Optional<BaselineFile> compared = Optional.empty();
         if (chosen.isPresent()) {
             BaselineFile file = AcceptFiles.of(baselines, chosen.get()).addedTo(baselines.read(chosen.get()));
-            compared = Optional.of(strict ? file.strict() : file);
+            compared = Optional.of(strict.orElse(false) ? file.strict() : file);
             String hint = Requests.baselineHint(baselines, chosen.get());
             if (!hint.isEmpty()) {
                 session.console().note("there is no baseline '" + chosen.get() + "'." + hint);
