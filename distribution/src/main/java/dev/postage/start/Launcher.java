@@ -149,9 +149,10 @@ public final class Launcher extends ClassLoader {
 
     private List<URL> resources(String name) {
         List<URL> found = new ArrayList<>();
+        String file = name.endsWith(".class") ? name.substring(0, name.lastIndexOf('.')) + CLASS : name;
         for (String folder : folders) {
-            if (jar.getEntry(folder + name) != null) {
-                found.add(url(folder + name));
+            if (jar.getEntry(folder + file) != null) {
+                found.add(url(folder + file));
             }
         }
         return found;

@@ -42,7 +42,7 @@ public final class PostageLoopFinder {
     }
 
     /** Called on entry to a candidate method, and before each jump back to the head of a candidate loop. */
-    public static void iteration(int candidate) {
+    public static void iteration(int candidate, String place) {
         if (lastMark == 0 || (known >= 0 && candidate != known)) {
             PostageMainLocals.expectLoopLocals(false);
             return;
@@ -51,7 +51,7 @@ public final class PostageLoopFinder {
         PostageMainLocals.expectLoopLocals(iteration >= lastMark && candidate == leader);
         // the passes just beyond the planned ones show that a loop is too fast
         if (iteration >= firstMark && iteration <= 2 * firstMark + 2) {
-            PostageMessages.passes(candidate, iteration);
+            PostageMessages.passes(candidate, place, iteration);
         }
         if (iteration == firstMark) {
             leader = candidate;

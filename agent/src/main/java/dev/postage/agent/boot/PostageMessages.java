@@ -54,7 +54,7 @@ public abstract class PostageMessages {
     protected void restart(long messages) {}
 
     /** A loop or method that may be the message loop has made this many passes, at least half of those planned. */
-    protected void pass(int candidate, long iteration) {}
+    protected void pass(int candidate, String place, long iteration) {}
 
     /** A thread has entered a method, as it does after each {@code new}, or has made an array or a copy. */
     protected void check() {}
@@ -147,12 +147,12 @@ public abstract class PostageMessages {
         }
     }
 
-    static void passes(int candidate, long iteration) {
+    static void passes(int candidate, String place, long iteration) {
         // the agent itself may be running a class of the JDK that has a main method
         if (unit == ITERATION && PostageThreads.current().primaryCounters == null) {
             PostageThread state = PostageThreads.mute();
             try {
-                meter.pass(candidate, iteration);
+                meter.pass(candidate, place, iteration);
             } finally {
                 PostageThreads.unmute(state);
             }

@@ -18,15 +18,26 @@ import java.util.TreeMap;
  * @param kinds for each message, the binary name of the class of the handler's argument; empty if it had none
  * @param columns for each metric that any message has, by label, its value for each message
  * @param loop the number of the guessed loop whose iterations these are; -1 if the handler was named
+ * @param place where that loop is, as {@link #place(String, String, String, int)} gives it; empty if the handler was named
  */
-public record MessageLog(List<String> kinds, Map<String, long[]> columns, int loop) {
+public record MessageLog(List<String> kinds, Map<String, long[]> columns, int loop, String place) {
     /** The label of the column that says how many classes each message was the first to use. */
     public static final String FIRST_USES = "first.uses";
+
+    /**
+     * Where a message begins. No name in a class file has a dot, so dots separate the parts.
+     *
+     * @param offset of the head of a loop in the method's code; 0 for the method's entry
+     */
+    public static String place(String internalName, String method, String descriptor, int offset) {
+        return String.join(".", internalName, method, descriptor, Integer.toString(offset));
+    }
 
     public void write(Path file) throws IOException {
         try (DataOutputStream out = new DataOutputStream(new FileOutputStream(file.toFile()))) {
             // in one piece each, because the JDK's streams are instrumented and slow
             out.writeInt(loop);
+ out.writeUTF(place);
             out.writeInt(kinds.size());
             byte[] names = String.join("\n", kinds).getBytes(StandardCharsets.UTF_8);
             out.writeInt(names.length);
@@ -50,6 +61,7 @@ public record MessageLog(List<String> kinds, Map<String, long[]> columns, int lo
     public static MessageLog read(Path file) throws IOException {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             int loop = in.readInt();
+ String place = in.readUTF();
             int messages = in.readInt();
             String names = new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8);
             Map<String, long[]> columns = new TreeMap<>();
@@ -60,7 +72,7 @@ public record MessageLog(List<String> kinds, Map<String, long[]> columns, int lo
                     values[i] = in.readLong();
                 }
             }
-            return new MessageLog(List.of(names.split("\n", -1)), columns, loop);
+            return new MessageLog(List.of(names.split("\n", -1)), columns, loop, place);
         }
     }
 }

@@ -25,7 +25,7 @@ final class EntryFactory {
         RunMetadata metadata =
                 cost.runs().metadata().with(new RunMetadata.Markers(/* converted= */ false, varies, /* strict= */ false, Optional.empty()));
         RecordedScope scope =
-                new RecordedScope(withNamedMethods(metadata, cost), Recorded.CoverageSize.of(cost.runs()), Set.of());
+                new RecordedScope(withCompiledCode(withNamedMethods(metadata, cost), cost), Recorded.CoverageSize.of(cost.runs()), Set.of());
         RecordedBreakdown breakdown = new RecordedBreakdown(
                 cost.methods(),
                 cost.breakdown().types(),
@@ -36,6 +36,12 @@ final class EntryFactory {
         Spread spread = varies ? spreadOfRepeats(cost) : spreadOfJvms(cost);
         List<DefaultLimit> limits = DefaultProfiles.limits(metadata, cost.metrics(), cost.spread());
         return new Recorded(cost.figures(), spread, cost.scaling(), breakdown, scope, limits);
+    }
+
+    private static RunMetadata withCompiledCode(RunMetadata metadata, Cost cost) {
+        return cost.compiled()
+                .map(code -> metadata.with(code.stored().addedTo(metadata.fingerprint())))
+                .orElse(metadata);
     }
 
     /** A file lists the methods of libraries only by package, so it could not show which of them ran. */

@@ -1,5 +1,7 @@
 package dev.postage.report.baseline;
 
+import java.util.stream.Collectors;
+import dev.postage.report.runs.CompiledCode;
 import static dev.postage.report.runs.NoiseThresholds.BUILT_IN_NOISE_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.RARE_ITEM_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.WHOLE_RUN_DIVISOR;
@@ -45,6 +47,10 @@ record EntryUpdate(Recorded earlier, Recorded now) {
             StoredMetadata.SOCKET_OPTIONS,
             Fingerprint.TEST_INPUTS,
             StoredMetadata.TEST_SHARED);
+
+    /** The same for what a new measurement may lack. */
+    static final Set<String> RENEWED_OR_REMOVED = Stream.concat(Stream.of(StoredMetadata.GATE), CompiledCode.Stored.ENTRIES.stream())
+            .collect(Collectors.toUnmodifiableSet());
 
     /** The entry to save. It always has the metrics and default limits of the new measurement. */
     Recorded merged() {
@@ -109,11 +115,11 @@ record EntryUpdate(Recorded earlier, Recorded now) {
 
     private RunMetadata keptMetadata() {
         Map<String, String> renewed = StoredMetadata.write(now.metadata());
-        renewed.keySet().retainAll(ALWAYS_RENEWED);
+        renewed.keySet().removeIf(name -> !ALWAYS_RENEWED.contains(name) && !RENEWED_OR_REMOVED.contains(name));
         Map<String, String> entries = StoredMetadata.write(earlier.metadata());
-        entries.putAll(renewed);
-        RunMetadata kept = StoredMetadata.read(entries);
- return kept.with(kept.markers().withStrict(now.isStrict()));
+        entries.keySet().removeAll(RENEWED_OR_REMOVED);
+ entries.putAll(renewed);
+        return StoredMetadata.read(entries);
     }
 
     /** Whether both would list the same methods and types by name. Otherwise the earlier lines do not fit the new prefixes. */

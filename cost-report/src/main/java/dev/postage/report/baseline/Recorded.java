@@ -251,13 +251,18 @@ public record Recorded(
                 ? DefaultLimit.of(LimitProfile.PROGRAM_STRICT, List.of(limit.metric()))
                         .getFirst()
                 : limit);
-        RunMetadata marked = metadata().with(metadata().markers().withStrict(true));
+        RunMetadata marked = metadata().with(metadata().markers().asStrict());
         return new Recorded(figures, spread, scaling, breakdown, scope.with(marked), limits);
     }
 
     /** Whether it has the strict default limits because the user asked for them. */
     public boolean isStrict() {
         return metadata().markers().strict();
+    }
+
+    /** Its steady totals without the costs that have been accepted since it was saved. */
+    public Counts asSaved() {
+        return breakdown.accepted().values().stream().reduce(figures.steady(), Counts::minus);
     }
 
     Recorded with(RecordedBreakdown other) {

@@ -1,5 +1,6 @@
 package dev.postage.report.check;
 
+import dev.postage.report.cost.Compilation;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.selection.Requests;
@@ -213,6 +214,9 @@ public record Gate(
 
     private RunSeries series(List<Long> deliveries) {
         RunSeries series = new RunSeries(deliveries, runs.prove, runs.measurements).withLines(runs.lines);
+        if (writer.baseline().isPresent() || runs.timed || runs.metrics.contains(Compilation.BYTES.label())) {
+            series = series.withCompiledCode();
+        }
         return writer.baseline().isPresent() || judge().needsSpread() ? series.withConfirmation() : series;
     }
 

@@ -1,5 +1,7 @@
 package dev.postage.report.cost;
 
+import dev.postage.report.runs.Items;
+import java.util.Collections;
 import dev.postage.report.runs.Counts;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +13,12 @@ import java.util.List;
  * @param byRepeat the same for each measurement
  */
 record AddedMetrics(List<String> labels, Counts steady, List<Counts> byRepeat, Spread range) {
+    /** A cost with one more metric, whose total is the same in every measurement. */
+    static Cost constant(Cost cost, MetricId metric, Counts total) {
+        List<Counts> byRepeat = Collections.nCopies(cost.stability().repeats().size(), total);
+        return new AddedMetrics(List.of(metric.label()), total, byRepeat, Spread.none(Items.removedFrom(total))).addedTo(cost);
+    }
+
     Cost addedTo(Cost cost) {
         List<Figures> repeats = new ArrayList<>();
         for (Figures repeat : cost.stability().repeats()) {

@@ -1,5 +1,6 @@
 package dev.postage.report.cost;
 
+import dev.postage.report.runs.CompiledCode;
 import dev.postage.report.cost.size.Scaling;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
@@ -74,24 +75,36 @@ public record Cost(
     /** A copy that is known to leave out the bytecode of these JDK methods. */
     public Cost withUncountedCalls(List<String> calls) {
         return diagnosed(
-                known -> new CostDiagnosis(calls, known.lines(), known.sizes(), known.peak(), known.messages()));
+                known -> new CostDiagnosis(calls, known.lines(), known.sizes(), known.peak(), known.messages(), known.compilation()));
     }
 
     /** A copy with the cost by source line. */
     public Cost withLines(LineCosts byLine) {
         return diagnosed(known -> new CostDiagnosis(
-                known.uncountedCalls(), byLine, known.sizes().withLines(byLine), known.peak(), known.messages()));
+                known.uncountedCalls(), byLine, known.sizes().withLines(byLine), known.peak(), known.messages(), known.compilation()));
     }
 
     /** A copy with the cost at several sizes. */
     public Cost withSizes(SizeCosts bySize) {
         return diagnosed(known ->
-                new CostDiagnosis(known.uncountedCalls(), known.lines(), bySize, known.peak(), known.messages()));
+                new CostDiagnosis(known.uncountedCalls(), known.lines(), bySize, known.peak(), known.messages(), known.compilation()));
     }
 
     Cost withMessages(Optional<SteadyMessages> messages) {
         return diagnosed(known ->
-                new CostDiagnosis(known.uncountedCalls(), known.lines(), known.sizes(), known.peak(), messages));
+                new CostDiagnosis(known.uncountedCalls(), known.lines(), known.sizes(), known.peak(), messages, known.compilation()));
+    }
+
+    Cost with(Compilation compilation) {
+        return diagnosed(known -> new CostDiagnosis(
+                known.uncountedCalls(), known.lines(), known.sizes(), known.peak(), known.messages(), Optional.of(compilation)));
+    }
+
+    /** What the optimising compiler has made of its messages, if that is known. */
+    public Optional<CompiledCode> compiled() {
+        return diagnosis.compilation().orElse(null) instanceof Compilation.Known(CompiledCode code)
+                ? Optional.of(code)
+                : Optional.empty();
     }
 
     /** A copy that retains this much more, over all messages. */
@@ -104,13 +117,11 @@ public record Cost(
     /** A copy with the peak memory, or with the reason why that is unknown. */
     public Cost withPeak(Peak peak) {
         Cost explained = diagnosed(known -> new CostDiagnosis(
-                known.uncountedCalls(), known.lines(), known.sizes(), Optional.of(peak), known.messages()));
+                known.uncountedCalls(), known.lines(), known.sizes(), Optional.of(peak), known.messages(), known.compilation()));
         if (peak.problem().isPresent()) {
             return explained;
         }
-        Counts total = peak.over(figures.messages());
-        List<Counts> byRepeat = Collections.nCopies(stability.repeats().size(), total);
-        return new AddedMetrics(List.of(Peak.METRIC.label()), total, byRepeat, Spread.none(total)).addedTo(explained);
+        return AddedMetrics.constant(explained, Peak.METRIC, peak.over(figures.messages()));
     }
 
     /** A diagnosis holds for both windows. */
@@ -211,6 +222,9 @@ public record Cost(
     public SortedMap<String, String> uncountedMetrics() {
         SortedMap<String, String> reasons = new TreeMap<>(runs.uncountedMetrics());
         diagnosis.peak().flatMap(Peak::problem).ifPresent(problem -> reasons.put(Peak.METRIC.label(), problem));
+        if (diagnosis.compilation().orElse(null) instanceof Compilation.Unknown(String reason)) {
+            reasons.put(Compilation.BYTES.label(), reason);
+        }
         return reasons;
     }
 

@@ -29,7 +29,6 @@ final class DefinedClasses {
         long messages = cost.figures().messages();
         boolean recurs = defined >= Math.max(FEWEST, messages / NoiseThresholds.MAX_MESSAGES_PER_LEAKED_OBJECT);
         Counts total = Counts.of(MetricType.CLASSES.key(), recurs ? defined : 0);
-        List<Counts> byRepeat = Collections.nCopies(cost.stability().repeats().size(), total);
-        return new AddedMetrics(List.of(MetricType.CLASSES.key()), total, byRepeat, Spread.none(total)).addedTo(cost);
+        return AddedMetrics.constant(cost, new ExtraMetric(MetricType.CLASSES, MetricType.CLASSES.key()), total);
     }
 }

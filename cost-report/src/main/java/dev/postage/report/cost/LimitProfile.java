@@ -23,6 +23,7 @@ public enum LimitProfile {
             retained.bytes           +10%+32
             retained.direct          +10%+64
             peak.bytes               +25%+4096
+            uncompiled.methods       +0%
             socket.writes            +5%+0.2
             socket.bytes.written     +10%+64
             socket.connections       +5%+0.1

@@ -28,6 +28,10 @@ public enum MetricType {
     RETAINED_DIRECT("retained.direct", "bytes of direct memory retained", Argument.NONE),
     /** The most that one message has alive at once, of what it has allocated. It is only measured on request. */
     PEAK_BYTES("peak.bytes", "bytes alive at once", Argument.NONE),
+    /** What a message allocates once the optimising compiler has removed what it can. It takes a JVM of its own. */
+    COMPILED_BYTES("compiled.bytes", "bytes after compilation", Argument.NONE),
+    /** The methods that messages run, and that are too long for the JIT to compile, by name. */
+    UNCOMPILED_METHODS("uncompiled.methods", "methods too long to compile", Argument.NONE),
     /** System calls that write to a socket. */
     SOCKET_WRITES("socket.writes", "socket writes", Argument.NONE),
     /** Bytes written to sockets. */
@@ -173,6 +177,11 @@ public enum MetricType {
         return this == PEAK_BYTES;
     }
 
+    /** Whether it says what the JIT makes of the code, and not what the code does. It has a steady value only. */
+    public boolean isAboutTheJit() {
+        return this == COMPILED_BYTES || this == UNCOMPILED_METHODS;
+    }
+
     /** Whether it is the estimate of time, which is computed from the other counts and a table of prices. */
     public boolean isTime() {
         return this == TIME;
@@ -180,7 +189,7 @@ public enum MetricType {
 
     /** Whether the counted methods, lines and call paths each have a share of it. */
     public boolean belongsToMethods() {
-        return !isRetained() && !isPeak() && !isMeasured() && !isBackground() && this != CLASSES;
+        return !isRetained() && !isPeak() && !isMeasured() && !isBackground() && !isAboutTheJit() && this != CLASSES;
     }
 
     /** Whether it is an estimate for the threads that are not counted. */
@@ -215,6 +224,7 @@ public enum MetricType {
     /** Whether baseline files keep its items, such as the text of each SQL statement. */
     public boolean hasStoredItems() {
         return this == SQL_STATEMENTS
+ || this == UNCOMPILED_METHODS
                 || this == LOCKS_SHARED
                 || this == LOCKS_READ
                 || this == LOCKS_INSTRUCTIONS

@@ -12,10 +12,11 @@ import java.util.List;
  * @param confirmed whether the result must not rest on one JVM, or on one measurement of varying numbers, as for a
  *     baseline
  * @param retained whether JVMs are added if the runs do not yield retained memory, even if no verdict depends on it
+ * @param compiled whether the compiled code is measured, even if no verdict depends on it
  * @param lines when the cost is also measured by source line
  */
 public record RunSeries(
-        Deliveries lengths, boolean prove, int measurements, boolean confirmed, boolean retained, LineRun lines) {
+        Deliveries lengths, boolean prove, int measurements, boolean confirmed, boolean retained, boolean compiled, LineRun lines) {
 
     public RunSeries {
         if (lengths.counts().size() < 2 || measurements < 1) {
@@ -26,7 +27,7 @@ public record RunSeries(
 
     /** A series in which each run has a JVM of its own. */
     public RunSeries(List<Long> deliveries, boolean prove, int measurements) {
-        this(new Deliveries(deliveries, false), prove, measurements, false, false, LineRun.NEVER);
+        this(new Deliveries(deliveries, false), prove, measurements, false, false, false, LineRun.NEVER);
     }
 
     /**
@@ -36,7 +37,7 @@ public record RunSeries(
      */
     public static RunSeries inOneJvm(long messages) {
         Deliveries lengths = new Deliveries(List.of(1L, messages, 2 * messages), true);
-        return new RunSeries(lengths, false, 1, false, false, LineRun.NEVER);
+        return new RunSeries(lengths, false, 1, false, false, false, LineRun.NEVER);
     }
 
     /** The number of messages in each run, ascending. */
@@ -51,13 +52,18 @@ public record RunSeries(
 
     /** The same series with enough JVMs to show whether their counts agree, and how far apart they are if not. */
     public RunSeries withConfirmation() {
-        return new RunSeries(lengths, prove, measurements, true, retained, lines);
+        return new RunSeries(lengths, prove, measurements, true, retained, compiled, lines);
+    }
+
+    /** The same series with the JVM that measures the compiled code. */
+    public RunSeries withCompiledCode() {
+        return new RunSeries(lengths, prove, measurements, confirmed, retained, true, lines);
     }
 
     /** The same series with the JVMs that it takes to measure these metrics. */
     public RunSeries measuring(List<MetricId> metrics) {
         boolean asked = metrics.stream().anyMatch(metric -> metric.type().isRetained());
-        return new RunSeries(lengths, prove, measurements, confirmed, retained || asked, lines);
+        return new RunSeries(lengths, prove, measurements, confirmed, retained || asked, compiled, lines);
     }
 
     /**
@@ -66,11 +72,11 @@ public record RunSeries(
      */
     RunSeries at(List<Long> others, boolean oneJvm) {
         boolean marked = others.get(others.size() - 2).toString().matches("10+");
-        return new RunSeries(new Deliveries(others, oneJvm && marked), prove, measurements, confirmed, retained, lines);
+        return new RunSeries(new Deliveries(others, oneJvm && marked), prove, measurements, confirmed, retained, compiled, lines);
     }
 
     /** The same series with another rule for measuring by source line. */
     public RunSeries withLines(LineRun when) {
-        return new RunSeries(lengths, prove, measurements, confirmed, retained, when);
+        return new RunSeries(lengths, prove, measurements, confirmed, retained, compiled, when);
     }
 }

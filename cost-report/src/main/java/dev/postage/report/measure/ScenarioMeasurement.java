@@ -1,5 +1,9 @@
 package dev.postage.report.measure;
 
+import java.util.Set;
+import dev.postage.report.code.classes.MethodLengths;
+import dev.postage.report.cost.Compilation;
+import dev.postage.report.measure.compiled.CompiledMeasurement;
 import dev.postage.report.code.classpath.ClassFiles;
 import dev.postage.report.code.classpath.JdkClassDigest;
 import dev.postage.report.code.classpath.UncountedCalls;
@@ -202,9 +206,18 @@ record ScenarioMeasurement(
             judged = judged(measurements, further);
         }
         Counts leaks = rareLeaks(judged.cost());
-        return leaks.equals(Counts.ZERO)
-                ? judged
-                : judged(measurements, cost -> further.apply(cost).retaining(leaks));
+        if (!leaks.equals(Counts.ZERO)) {
+            judged = judged(measurements, cost -> further.apply(cost).retaining(leaks));
+        }
+        return withCompiledCode(judged);
+    }
+
+    private Judged withCompiledCode(Judged counted) throws InterruptedException {
+        String subject = "compiling " + planned.plan().name();
+        Optional<Compilation> compilation = new CompiledMeasurement(
+                        runs.runner(), planned.plan(), counted, messages -> runs.listener().runBegins(subject, messages))
+                .result(request.series().compiled());
+        return compilation.map(known -> judge.apply(known.addedTo(counted.cost()), planned.limits())).orElse(counted);
     }
 
     /** What few of the messages leave behind. It takes one more JVM if anything suggests such a leak. */
@@ -255,6 +268,8 @@ record ScenarioMeasurement(
         Scenario scenario = planned.plan().isTest() ? planned.scenario().asTest() : planned.scenario();
         Cost cost = Cost.of(scenario, measurements, owners).explained(classes);
         List<String> uncounted = UncountedCalls.in(cost.methods().keySet(), classes);
-        return cost.withUncountedCalls(uncounted);
+        Set<MethodKey> uncompiled = measurements.getFirst().fingerprint().flags().contains("-XX:-DontCompileHugeMethods")
+ ? Set.of() : classes.longerThan(MethodLengths.LONGEST_COMPILED, cost.methods().keySet()).keySet();
+        return Compilation.withUncompiled(cost.withUncountedCalls(uncounted), uncompiled);
     }
 }

@@ -8,7 +8,7 @@ import dev.postage.report.document.flame.OwnFrames;
 import dev.postage.report.measure.ExactCost;
 import dev.postage.report.measure.timing.ProfiledEvent;
 import dev.postage.report.measure.timing.SampledProfile;
-import dev.postage.report.measure.timing.StackFrames;
+import dev.postage.report.measure.recording.StackFrames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

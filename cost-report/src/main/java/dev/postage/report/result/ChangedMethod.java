@@ -1,5 +1,6 @@
 package dev.postage.report.result;
 
+import dev.postage.report.cost.Compilation;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -49,7 +50,7 @@ public record ChangedMethod(
     /**
      * The decision of the {@link DoublingRule}.
      *
-     * @param metric the one that has doubled, or that of a new lock, which earns a notice; empty if there is none
+     * @param metric the one that has doubled, or that of a new lock or an uncompiled method; empty if there is none
      * @param fails whether that fails the comparison
      * @param acceptance the decision on that failure
      */
@@ -198,6 +199,19 @@ public record ChangedMethod(
         return doubled().equals(Optional.of(DoublingRule.SHARED_LOCKS));
     }
 
+    /** Whether it fails because it has become too long for the JIT to compile. */
+    public boolean becameUncompiled() {
+        return doubled().equals(Optional.of(Compilation.UNCOMPILED_METHODS));
+    }
+
+    /** The same method, which has become too long to compile. That fails if tests run it; a scenario has its own limit. */
+    public ChangedMethod asUncompiled() {
+        boolean tested = costs.stream().anyMatch(cost -> cost.after().calls() > 0
+                && (cost.in().equals(MethodWorkload.TESTS) || cost.in().equals(MethodWorkload.BACKGROUND)));
+        Doubling failure = new Doubling(Optional.of(Compilation.UNCOMPILED_METHODS), true, Optional.empty());
+        return tested && !fails() ? new ChangedMethod(code, costs, failure, lines, advice, source) : this;
+    }
+
     /** Whether the base has no such method. */
     public boolean wasAdded() {
         return code.kind() == CodeChange.Kind.ADDED;
@@ -229,6 +243,10 @@ public record ChangedMethod(
     /** No row shows the work of background threads, so a ceiling must cover it whatever else has grown. */
     @Override
     public Stream<Excess> excess() {
+        if (becameUncompiled()) {
+            Limit none = Limit.defaultsFor(List.of(Compilation.UNCOMPILED_METHODS)).getFirst();
+            return Stream.of(new Excess(cause(), List.of(cause()), none.check(new Amount(0, 1), new Amount(1, 1)))).filter(_ -> fails());
+        }
         List<Excess> all = new ArrayList<>();
         for (Compared cost : costs) {
             if (!fails() || !cost.in().equals(MethodWorkload.BACKGROUND)) {
@@ -247,7 +265,7 @@ public record ChangedMethod(
     public Stream<Excess> excessInRows() {
         return costs.stream()
                 .limit(1)
-                .filter(cost -> fails() && !cost.in().equals(MethodWorkload.BACKGROUND))
+                .filter(cost -> fails() && !becameUncompiled() && !cost.in().equals(MethodWorkload.BACKGROUND))
                 .map(cost -> growth(cost, doubled().orElseThrow()));
     }
 

@@ -34,6 +34,7 @@ import java.util.Optional;
  * @param changedLibraries after a breach, the changes to libraries that may have caused it, the likeliest first
  * @param peak present if the peak memory was measured
  * @param singleMessages present if the messages differ, or could not be compared one by one
+ * @param compiledCode present if {@code compiled.bytes} is known
  */
 public record MetricDetails(
         Optional<PeerDetails> peers,
@@ -50,7 +51,7 @@ public record MetricDetails(
         @OmittedIfEmpty List<Acceptance> acceptances,
         @OmittedIfEmpty List<JarChange> changedLibraries,
         Optional<PeakDetails> peak,
-        Optional<MessageDetails> singleMessages) {
+        Optional<MessageDetails> singleMessages, Optional<CompiledDetails> compiledCode) {
 
     static MetricDetails of(Judged judged) {
         Figures figures = judged.cost().figures();
@@ -69,7 +70,7 @@ public record MetricDetails(
                 List.of(),
                 JarChanges.suspectsOfBreach(judged),
                 PeakDetails.of(judged.cost()),
-                MessageDetails.of(judged));
+                MessageDetails.of(judged), CompiledDetails.of(judged));
     }
 
     MetricDetails with(List<Acceptance> causes) {
@@ -88,7 +89,7 @@ public record MetricDetails(
                 causes,
                 changedLibraries,
                 peak,
-                singleMessages);
+                singleMessages, compiledCode);
     }
 
     static List<MetricId> metrics(List<Verdict.Obstacle.UnmeasuredMetric> unmeasured) {

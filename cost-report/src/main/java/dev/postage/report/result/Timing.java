@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param inside whether its counts cover only some methods, whereas these figures cover the whole program
  * @param now empty if it could not be timed
  * @param comparison with the old side of an upgrade, if that was timed too
- * @param types of the types that broke a limit, those on which allocation samples are conclusive
+ * @param types the sampled allocations that stored JSON may have; a new result has none
  * @param notes sentences on what could not be measured, and why
  */
 public record Timing(
@@ -88,11 +88,6 @@ public record Timing(
      * @param allSamples how many there were of all types
      */
     public record SampledType(String type, BigDecimal bytes, long samples, long allSamples) {}
-
-    /** A copy with these sampled types. */
-    public Timing withTypes(List<SampledType> sampled) {
-        return new Timing(scenario, inside, now, comparison, sampled, notes);
-    }
 
     /** A copy with one more note. */
     public Timing withNote(String sentence) {

@@ -32,8 +32,8 @@ public record RunMetadata(
      * @param sharedTotals the steady totals of a test in a shared JVM, if they differed from those in its own
      */
     public record Markers(boolean converted, boolean declaredToVary, boolean strict, Optional<Counts> sharedTotals) {
-        public Markers withStrict(boolean isStrict) {
-            return new Markers(converted, declaredToVary, isStrict, sharedTotals);
+        public Markers asStrict() {
+            return new Markers(converted, declaredToVary, true, sharedTotals);
         }
     }
 

@@ -22,9 +22,10 @@ import java.util.stream.IntStream;
  *     other program
  * @param kinds the kind of each; empty if they have none
  * @param loop the agent's number for the guessed loop whose iterations they are; -1 if the handler was named
+ * @param place where that loop is, as in {@link MessageLog}
  */
 public record SteadyMessages(
-        MessageCounts lowest, MessageCounts highest, long warmUp, List<String> names, List<String> kinds, int loop) {
+        MessageCounts lowest, MessageCounts highest, long warmUp, List<String> names, List<String> kinds, int loop, String place) {
     /** The kind of the messages that have none, and of those beyond the most frequent kinds. */
     public static final String OTHER = "other";
 
@@ -54,7 +55,7 @@ public record SteadyMessages(
                 .toList();
         boolean several = classes.stream().distinct().count() > 1;
         return new SteadyMessages(
-                counts, counts, warmUp, List.of(), several ? mostFrequent(classes) : List.of(), log.loop());
+                counts, counts, warmUp, List.of(), several ? mostFrequent(classes) : List.of(), log.loop(), log.place());
     }
 
     /**
@@ -68,7 +69,7 @@ public record SteadyMessages(
             each.add(kindsInFile.get((int) ((warmUp + i) % kindsInFile.size())));
         }
         return new SteadyMessages(
-                lowest, highest, warmUp, namesInFile, each.isEmpty() ? kinds : mostFrequent(each), loop);
+                lowest, highest, warmUp, namesInFile, each.isEmpty() ? kinds : mostFrequent(each), loop, place);
     }
 
     private static List<String> mostFrequent(List<String> kinds) {
@@ -89,8 +90,7 @@ public record SteadyMessages(
                 highest.combine(other.highest, Math::max),
                 warmUp,
                 names,
-                kinds,
-                loop);
+                kinds, loop, place);
     }
 
     public int size() {

@@ -43,6 +43,10 @@ record ScenarioLimits(
         if (withDefaults && comparable.isPresent()) {
             checks = new ArrayList<>(ComplexityLimits.withDefaults(stated, comparable.get(), cost));
             checks.addAll(MessageLimits.brokenDefaults(stated, comparable.get(), cost));
+            Optional<CompiledChange> compiled = CompiledChange.between(saved.orElseThrow(), cost);
+            if (compiled.isPresent()) {
+                checks = compiled.get().appliedTo(checks);
+            }
         }
         List<Measure> unknown = saved.isPresent() ? UnknownValues.of(saved.get(), cost, checks) : List.of();
         if (!unknown.isEmpty()) {

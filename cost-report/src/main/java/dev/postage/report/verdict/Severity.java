@@ -39,6 +39,7 @@ public final class Severity {
             MetricType.WAIT_MICROS,
             MetricType.WAITS,
             MetricType.FILE_SYNCS,
+ MetricType.UNCOMPILED_METHODS,
             // only counted because the user cares about them
             MetricType.CALLS);
 
@@ -87,7 +88,7 @@ public final class Severity {
     private static BigDecimal addedTime(LimitCheck check) {
         double price = switch (check.metric().type()) {
             case TIME -> 0;
-            case BYTES, PEAK_BYTES, BACKGROUND_BYTES, BYTES_COPIED, BYTES_PROCESSED -> 0.125;
+            case BYTES, COMPILED_BYTES, PEAK_BYTES, BACKGROUND_BYTES, BYTES_COPIED, BYTES_PROCESSED -> 0.125;
             // other threads have to wait for these, but they are among the instructions already
             case LOCKS_INSTRUCTIONS -> 0.3;
             case OBJECTS -> 20;

@@ -61,7 +61,7 @@ final class PeakMeasurementTest {
         long[] bytes = {1_000, 1_010, 50_000, 50_100, 1_000, 7_000};
         List<String> kinds = List.of("A", "A", "A", "A", "B", "A");
 
-        assertThat(PeakMeasurement.samples(SteadyMessages.of(new MessageLog(kinds, Map.of("bytes", bytes), -1), 6)))
+        assertThat(PeakMeasurement.samples(SteadyMessages.of(new MessageLog(kinds, Map.of("bytes", bytes), -1, ""), 6)))
                 .containsExactly(3, 5, 4);
     }
 }

@@ -29,7 +29,7 @@ final class SteadyMessagesTest {
 
     @Test
     void classesAreKindsOnlyIfThereAreSeveral() {
-        MessageLog log = new MessageLog(List.of("shop.Event$Order", "shop.Refund"), Map.of(), -1);
+        MessageLog log = new MessageLog(List.of("shop.Event$Order", "shop.Refund"), Map.of(), -1, "");
 
         assertThat(SteadyMessages.of(log, 2).kinds()).containsExactly("Order", "Refund");
         assertThat(messages(1, 2).kinds()).isEmpty();
@@ -38,6 +38,6 @@ final class SteadyMessagesTest {
     private static SteadyMessages messages(long... instructions) {
         List<String> classes = Collections.nCopies(instructions.length, "shop.Order");
         return SteadyMessages.of(
-                new MessageLog(classes, Map.of("instructions", instructions), -1), instructions.length);
+                new MessageLog(classes, Map.of("instructions", instructions), -1, ""), instructions.length);
     }
 }

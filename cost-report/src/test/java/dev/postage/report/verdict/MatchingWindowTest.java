@@ -122,7 +122,6 @@ class MatchingWindowTest {
                         cost.diagnosis().uncountedCalls(),
                         cost.lines(),
                         cost.diagnosis().sizes(),
-                        Optional.empty(),
-                        Optional.empty()));
+                        Optional.empty(), Optional.empty(), Optional.empty()));
     }
 }

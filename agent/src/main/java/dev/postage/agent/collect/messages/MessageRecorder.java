@@ -59,7 +59,7 @@ public final class MessageRecorder extends PostageMessages {
                 new MethodSite("", "", 0, 0),
                 ClassSites.ofType(""),
                 new MetricSite(0, 0, 0, ""),
-                new MessageSeries(NO_LOOP, trial.sums(), 0));
+                new MessageSeries(NO_LOOP, "", trial.sums(), 0));
     }
 
     @Override
@@ -71,7 +71,7 @@ public final class MessageRecorder extends PostageMessages {
         handling = Thread.currentThread();
         messages++;
         if (messages == half + 1L) {
-            series.add(new MessageSeries(NO_LOOP, read(), half));
+            series.add(new MessageSeries(NO_LOOP, "", read(), half));
         } else {
             close();
         }
@@ -96,7 +96,7 @@ public final class MessageRecorder extends PostageMessages {
     }
 
     @Override
-    protected synchronized void pass(int candidate, long iteration) {
+    protected synchronized void pass(int candidate, String place, long iteration) {
         for (int i = series.size() - 1; i >= 0; i--) {
             MessageSeries each = series.get(i);
             // of the candidates that get halfway in the same message, the last one is the outermost
@@ -109,7 +109,7 @@ public final class MessageRecorder extends PostageMessages {
             }
         }
         if (iteration == half) {
-            series.add(new MessageSeries(candidate, read(), half));
+            series.add(new MessageSeries(candidate, place, read(), half));
         }
     }
 

@@ -11,6 +11,7 @@ final class MessageSeries {
     /** The loop whose iterations these are; -1 if the handler was named. */
     final int loop;
 
+    private final String place;
     private long[] previous;
 
     /** Pairs of a column and its growth, for one message after the other. */
@@ -28,7 +29,8 @@ final class MessageSeries {
     long instructions;
 
     /** Begins the first of at most this many messages. */
-    MessageSeries(int loop, long[] reading, int most) {
+    MessageSeries(int loop, String place, long[] reading, int most) {
+ this.place = place;
         this.loop = loop;
         this.previous = Columns.widened(new long[0], reading.length);
         this.ends = new int[most];
@@ -85,6 +87,6 @@ final class MessageSeries {
                 byLabel.put(columns.label(metric), values[metric]);
             }
         }
-        return new MessageLog(Arrays.asList(names), byLabel, loop);
+        return new MessageLog(Arrays.asList(names), byLabel, loop, place);
     }
 }

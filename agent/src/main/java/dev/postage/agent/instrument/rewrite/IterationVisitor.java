@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument.rewrite;
 
+import dev.postage.agent.counts.MessageLog;
 import dev.postage.agent.instrument.classfile.OffsetIntMap;
 import dev.postage.agent.instrument.classfile.OffsetReader;
 import dev.postage.agent.instrument.plan.ClassContext;
@@ -55,7 +56,7 @@ public final class IterationVisitor extends MethodVisitor {
     public void visitCode() {
         super.visitCode();
         if (context.hasMain()) {
-            report(context.nextLoopCandidate());
+            report(context.nextLoopCandidate(), 0);
         }
         candidates = new int[plan.facts().callingLoops.size()];
         for (int i = 0; i < candidates.length; i++) {
@@ -80,14 +81,15 @@ public final class IterationVisitor extends MethodVisitor {
     public void visitJumpInsn(int opcode, Label label) {
         int offset = OffsetReader.offsetOf(label);
         if (loops.has(offset)) {
-            report(loops.get(offset));
+            report(loops.get(offset), offset);
         }
         super.visitJumpInsn(opcode, label);
     }
 
     /** Stack: unchanged. */
-    private void report(int candidate) {
+    private void report(int candidate, int offset) {
         CounterCalls.push(uncounted, candidate);
-        CounterCalls.call(uncounted, LOOP_FINDER, "iteration", "(I)V");
+        uncounted.visitLdcInsn(MessageLog.place(context.className(), plan.name(), plan.descriptor(), offset));
+        CounterCalls.call(uncounted, LOOP_FINDER, "iteration", "(ILjava/lang/String;)V");
     }
 }

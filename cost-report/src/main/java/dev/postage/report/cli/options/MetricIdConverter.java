@@ -24,7 +24,7 @@ public final class MetricIdConverter implements ITypeConverter<MetricId>, Iterab
         @Override
         public Iterator<String> iterator() {
             return Stream.of(MetricType.values())
-                    .filter(type -> !type.isTime() && !type.isMeasured() && !type.isBackground() && !type.isPeak())
+                    .filter(type -> !type.isTime() && !type.isMeasured() && !type.isBackground() && !type.isPeak() && !type.isAboutTheJit())
                     .map(MetricType::syntax)
                     .iterator();
         }

@@ -1,5 +1,8 @@
 package dev.postage.report.code.changes;
 
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.code.classes.MethodLengths;
+import java.util.HashSet;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.code.classes.MethodCode;
 import dev.postage.report.runs.SourceNames;
@@ -21,8 +24,12 @@ import java.util.function.Predicate;
  * @param modules the methods by module, and by the stable name of their class
  */
 public record BuiltCode(Map<String, Map<String, List<Method>>> modules) {
-    /** As in {@link SavedMethod}. */
-    public record Method(String name, String digest, String lines, String calls) {}
+    /**
+     * As in {@link SavedMethod}.
+     *
+     * @param uncompiled whether it is too long for the JIT to compile
+     */
+    public record Method(String name, String digest, String lines, String calls, boolean uncompiled) {}
 
     /** Digests the classes of each module. */
     public static BuiltCode of(Map<String, List<CompiledClass>> classes) {
@@ -35,10 +42,11 @@ public record BuiltCode(Map<String, Map<String, List<Method>>> modules) {
         Map<String, List<Method>> all = new TreeMap<>();
         for (CompiledClass type : classes) {
             List<Method> methods = all.computeIfAbsent(SourceNames.stable(type.name()), _ -> new ArrayList<>());
+            Set<MethodKey> uncompiled = MethodLengths.above(MethodLengths.LONGEST_COMPILED, type.file()).keySet();
             for (MethodCode method : type.methods()) {
                 String name = SourceNames.stable(method.key().name());
                 String lines = String.join("", method.lineTokens());
-                methods.add(new Method(name, method.digest(), lines, String.join("", method.calls())));
+                methods.add(new Method(name, method.digest(), lines, String.join("", method.calls()), uncompiled.contains(method.key())));
             }
         }
         all.replaceAll((_, methods) -> methods.stream()
@@ -67,7 +75,16 @@ public record BuiltCode(Map<String, Map<String, List<Method>>> modules) {
         }
         return new Edits(
                 new SavedCode(Collections.emptySortedMap(), new Inventory(all, true, MainResources.UNKNOWN)),
-                ProjectCode.ofBuild(List.copyOf(compiled.values())));
+                ProjectCode.ofBuild(List.copyOf(compiled.values())), uncompiled());
+    }
+
+    /** The methods that are too long to compile, by stable keys without a descriptor. */
+    private Set<MethodKey> uncompiled() {
+        Set<MethodKey> found = new HashSet<>();
+        modules.values().forEach(classes -> classes.forEach((name, methods) -> methods.stream()
+                .filter(Method::uncompiled)
+                .forEach(method -> found.add(new MethodKey(name, method.name(), "")))));
+        return found;
     }
 
     private static List<SavedMethod> outlines(List<Method> methods) {

@@ -1,5 +1,6 @@
 package dev.postage.report.code.changes;
 
+import dev.postage.report.code.classes.MethodLengths;
 import dev.postage.agent.library.LambdaOwners;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.code.classes.GeneratedMethods;
@@ -41,8 +42,15 @@ public final class Edits {
     /** The classes in which each of those was edited. Anonymous classes share their keys. */
     private final Map<MethodKey, Set<String>> editedIn = new HashMap<>();
 
-    public Edits(SavedCode before, ProjectCode now) {
+    /** The stable names of the methods that were too long to compile, as they are today. */
+    private final Set<String> uncompiledBefore = new HashSet<>();
+
+    private final Set<MethodKey> newlyUncompiled = new HashSet<>();
+
+    /** @param uncompiled the earlier methods that were too long to compile */
+    public Edits(SavedCode before, ProjectCode now, Set<MethodKey> uncompiled) {
         renames = new Renames(before, now);
+        uncompiled.forEach(method -> uncompiledBefore.add(renames.of(method).qualifiedName()));
         SavedCode renamed = renames.code();
         saved = renamed.allClasses();
         classes = now.files().byName();
@@ -68,6 +76,11 @@ public final class Edits {
      */
     public boolean isEditedIn(MethodKey method, String className) {
         return editedIn.getOrDefault(method, Set.of()).contains(className);
+    }
+
+    /** Whether one of the {@link #methods}, or a lambda of it, has become too long for the JIT to compile. */
+    public boolean isNewlyUncompiled(MethodKey method) {
+        return newlyUncompiled.contains(method);
     }
 
     /** Maps the stable keys of the earlier side's methods to the edited methods that they have become. */
@@ -189,6 +202,7 @@ public final class Edits {
                 type.parse().methods.stream().collect(Collectors.groupingBy(node -> owners.of(node.name, node.desc)));
         Map<String, List<MethodCode>> parts =
                 type.methods().stream().collect(Collectors.groupingBy(each -> ownerOf.apply(each.key())));
+        Set<MethodKey> uncompiled = MethodLengths.above(MethodLengths.LONGEST_COMPILED, type.file()).keySet();
         for (CodeChange change : inClass) {
             if (change.key().name().equals(STATIC_INITIALISER)) {
                 // it is compared as startup, so only its lambdas have costs of their own
@@ -219,6 +233,9 @@ public final class Edits {
                     .filter(each -> ownerOf.apply(each.key()).equals(owner))
                     .allMatch(each -> onlyInserts(type, each, changed));
             MethodKey stable = SourceNames.stable(key);
+            if (uncompiled.contains(change.key()) && !uncompiledBefore.contains(SourceNames.stable(change.key()).qualifiedName())) {
+                newlyUncompiled.add(stable);
+            }
             editedIn.computeIfAbsent(stable, _ -> new HashSet<>()).add(type.name());
             List<MethodNode> code = nodes.getOrDefault(owner, List.of());
             Set<String> kept = new HashSet<>();

@@ -194,7 +194,7 @@ public final class ClassFile {
     }
 
     /** Returns whether the reading came to its end. No reader is kept, because its tables are large. */
-    private boolean read(Consumer<ClassReader> reading) {
+    boolean read(Consumer<ClassReader> reading) {
         try {
             reading.accept(new ClassReader(bytes));
             return true;

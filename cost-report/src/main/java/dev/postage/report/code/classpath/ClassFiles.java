@@ -1,5 +1,7 @@
 package dev.postage.report.code.classpath;
 
+import java.util.SortedMap;
+import dev.postage.report.code.classes.MethodLengths;
 import dev.postage.report.code.classes.ClassFile;
 import dev.postage.report.runs.MethodKey;
 import java.io.IOException;
@@ -72,10 +74,18 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
     }
 
     /** The readable classes that declare these methods, sorted by name. */
-    List<ClassFile> declaring(Set<MethodKey> methods) {
+    public List<ClassFile> declaring(Set<MethodKey> methods) {
         Set<String> names = methods.stream().map(MethodKey::className).collect(Collectors.toSet());
         return new TreeMap<>(findAll(names))
                 .values().stream().flatMap(file -> ClassFile.of(file).stream()).toList();
+    }
+
+    /** Those of these methods that have more bytes of code than this, with their lengths. */
+    public SortedMap<MethodKey, Integer> longerThan(int length, Set<MethodKey> methods) {
+        SortedMap<MethodKey, Integer> found = new TreeMap<>();
+        declaring(methods).forEach(file -> found.putAll(MethodLengths.above(length, file)));
+        found.keySet().retainAll(methods);
+        return found;
     }
 
     /** The class file for a binary name. */

@@ -114,7 +114,8 @@ public final class MethodComparison {
                         .filter(waste -> noAdvice.stream().noneMatch(waste::isAt));
                 Optional<String> source =
                         digests.computeIfAbsent(method.key().className(), _ -> digest(method.change(), sources));
-                rows.put(method.key(), builder.build(method, advice, source));
+                ChangedMethod row = builder.build(method, advice, source);
+                rows.put(method.key(), edits.isNewlyUncompiled(method.key()) ? row.asUncompiled() : row);
             }
         }
         return ranked(rows.values().stream());

@@ -56,8 +56,9 @@ public final class ShardMethods {
             Map<Integer, Boolean> lines = first.lines().stream()
                     .collect(Collectors.toMap(
                             ChangedMethod.Line::line, ChangedMethod.Line::changed, Boolean::logicalOr));
-            return ChangedMethodBuilder.of(key, rules, strict)
+            ChangedMethod merged = ChangedMethodBuilder.of(key, rules, strict)
                     .build(first.code(), lines, advice(rows.get(key)), first.source(), List.of());
+            return rows.get(key).stream().anyMatch(ChangedMethod::becameUncompiled) ? merged.asUncompiled() : merged;
         }));
     }
 

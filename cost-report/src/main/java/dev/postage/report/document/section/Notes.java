@@ -1,5 +1,6 @@
 package dev.postage.report.document.section;
 
+import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.comparison.UpgradeSections;
@@ -46,7 +47,7 @@ final class Notes {
                 .items(Tone.WARNING, UncheckedLimits.notes(report))
                 .items(Tone.WARNING, ofEach(report, SpreadFormatter::unknown))
                 .items(Tone.WARNING, ofEach(report, MessageSections::gap))
-                .items(Tone.WARNING, UncountedMetrics.notes(report))
+                .items(Tone.WARNING, UncountedMetrics.notes(report)).items(Tone.WARNING, CompiledNotes.notices(report))
                 .items(Tone.WARNING, ThreadNotes.notes(report))
                 .items(Tone.WARNING, ofEach(report, measured -> ServiceNotes.of(report, measured)))
                 .items(Tone.WARNING, ThreadNotes.pendingTasks(report))

@@ -1,5 +1,6 @@
 package dev.postage.report.document.text;
 
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
@@ -27,6 +28,9 @@ public final class Headline {
         LimitCheck worst = Breaches.ranked(measured).getFirst();
         if (worst.limit().measure().isOfSomeMessages()) {
             return ofSomeMessages(measured, worst);
+        }
+        if (worst.metric().type() == MetricType.UNCOMPILED_METHODS) {
+            return CompiledNotes.uncompiled(measured).orElseGet(() -> clause(worst));
         }
         return TimeNotes.nativeChange(measured)
                 .map(change -> change + ", and " + clause(worst, /* withRatio= */ false))
@@ -140,6 +144,8 @@ public final class Headline {
             case OBJECTS -> "allocates " + counted;
             case BYTES -> "allocates " + value;
             case BYTES_DIRECT -> "allocates " + value + " off the heap";
+            case COMPILED_BYTES -> "really allocates " + value;
+ case UNCOMPILED_METHODS -> "runs " + counted;
             case PEAK_BYTES -> "keeps up to " + value + " alive";
             case RETAINED_OBJECTS -> "retains " + MetricWords.counted(value, "objects");
             case RETAINED_BYTES -> "retains " + value;
@@ -175,7 +181,7 @@ public final class Headline {
         return switch (metric.type()) {
             case TIME -> Durations.distinct(value, Numbers.value(other));
             case SOCKET_MICROS, SQL_MICROS -> Durations.of(value.movePointRight(3));
-            case BYTES, BYTES_DIRECT, PEAK_BYTES, RETAINED_BYTES, RETAINED_DIRECT ->
+            case BYTES, BYTES_DIRECT, COMPILED_BYTES, PEAK_BYTES, RETAINED_BYTES, RETAINED_DIRECT ->
                 value.compareTo(MEGABYTE) < 0
                         ? MetricWords.counted(number, "bytes")
                         : Numbers.brief(value.divide(MEGABYTE, 1, RoundingMode.HALF_UP)) + " MB";

@@ -19,7 +19,6 @@ import java.util.Optional;
  */
 public final class JitFindings {
     private static final BigDecimal SMALLEST_OBJECT = BigDecimal.valueOf(8);
-    private static final BigDecimal TENTH = new BigDecimal("0.1");
     private static final BigDecimal HALF = new BigDecimal("0.5");
     private static final String STILL_BROKEN = " The limit applies to the counts, so it is still broken.";
 
@@ -49,6 +48,10 @@ public final class JitFindings {
         if (broken(Metric.BLOCKS).isPresent() || broken(Metric.BYTES).isPresent()) {
             sentences.addAll(onBrokenLimit());
         }
+        for (Timing.SampledType sampled : timing.types()) {
+            sentences.add(sampled.type() + " is in " + Numbers.whole(sampled.samples()) + " of "
+                    + Numbers.whole(sampled.allSamples()) + " allocation samples.");
+        }
         return sentences;
     }
 
@@ -64,8 +67,8 @@ public final class JitFindings {
         if (timing.comparison().isPresent()) {
             return bothSides(timing.comparison().get().moreBytes()).stream().toList();
         }
-        List<String> byType = byType();
-        return byType.isEmpty() ? byTotal().stream().toList() : byType;
+        // the lines say exactly which allocations remain
+ return measured.metricDetails().compiledCode().isPresent() ? List.of() : byTotal().stream().toList();
     }
 
     private Optional<String> bothSides(Range more) {
@@ -81,43 +84,6 @@ public final class JitFindings {
                     "With the JIT, " + part + "the growth that broke the limit disappears: " + figures + STILL_BROKEN);
         }
         return Optional.of((more.low().compareTo(half) >= 0 ? "The growth remains with the JIT: " : "") + figures);
-    }
-
-    private List<String> byType() {
-        List<String> sentences = new ArrayList<>();
-        BigDecimal removed = BigDecimal.ZERO;
-        for (TypeGrowth type : measured.judgement().grown().types()) {
-            Optional<Timing.SampledType> sampled = timing.types().stream()
-                    .filter(each -> each.type().equals(type.type()))
-                    .findFirst();
-            BigDecimal more = perMessage(type.more().bytes());
-            BigDecimal all = perMessage(type.now().bytes());
-            if (sampled.isPresent() && isRemoved(sampled.get(), more)) {
-                removed = removed.add(more);
-                sentences.add("The JIT removes " + type.type() + evidence(sampled.get(), all));
-            } else if (sampled.isPresent() && sampled.get().bytes().compareTo(all.subtract(more.multiply(HALF))) > 0) {
-                sentences.add("The program still allocates " + type.type() + evidence(sampled.get(), all));
-            }
-        }
-        if (growth().signum() > 0 && removed.compareTo(growth()) >= 0) {
-            sentences.add("So the JIT removes the objects that broke the limit." + STILL_BROKEN);
-        }
-        return sentences;
-    }
-
-    /**
-     * Whether the JIT has removed the allocations of a type. A generated class may have another name in the samples, so
-     * its bytes must be missing from the total too.
-     */
-    private boolean isRemoved(Timing.SampledType sampled, BigDecimal more) {
-        return sampled.bytes().compareTo(more.multiply(TENTH)) <= 0
-                && (!sampled.type().contains("$$") || saved().compareTo(more.multiply(HALF)) >= 0);
-    }
-
-    private static String evidence(Timing.SampledType sampled, BigDecimal counted) {
-        return ": " + Numbers.brief(counted) + " bytes of it were counted per message, and it is in "
-                + Numbers.whole(sampled.samples()) + " of " + Numbers.whole(sampled.allSamples())
-                + " allocation samples.";
     }
 
     private Optional<String> byTotal() {
@@ -157,7 +123,4 @@ public final class JitFindings {
                 .orElse(BigDecimal.ZERO);
     }
 
-    private BigDecimal perMessage(long total) {
-        return Numbers.value(new Amount(total, measured.messages()));
-    }
 }

@@ -36,4 +36,11 @@ public final class ScenarioNotes {
         }
         return names;
     }
+
+    /** Like {@link #named}, but without the name if the report has only one scenario. */
+    static List<String> namedIfSeveral(Result report, Function<Measured, Optional<String>> note) {
+        return report.scenarios().size() == 1
+                ? report.measured().stream().map(note).flatMap(Optional::stream).toList()
+                : named(report, note);
+    }
 }

@@ -59,7 +59,7 @@ public final class TimeNotes {
 
     /** A line for each scenario that regularly calls native methods without a price. */
     public static List<String> unpriced(Result report, Predicate<Measured> rows) {
-        return ofEach(report, row -> rows.test(row) ? unpriced(row) : Optional.empty());
+        return ScenarioNotes.namedIfSeveral(report, row -> rows.test(row) ? unpriced(row) : Optional.empty());
     }
 
     private static Optional<String> unpriced(Measured measured) {
@@ -100,7 +100,7 @@ public final class TimeNotes {
 
     /** A line for each scenario that has a {@link #nativeChange}. */
     public static List<String> nativeChanges(Result report) {
-        return ofEach(
+        return ScenarioNotes.namedIfSeveral(
                 report,
                 measured -> nativeChange(measured)
                         .map(change -> "The counts cannot show whether messages got faster or slower, because " + change
@@ -109,7 +109,7 @@ public final class TimeNotes {
 
     /** A line for each scenario whose default limit on instructions is waived. */
     public static List<String> waivers(Result report) {
-        return ofEach(report, TimeNotes::waiver);
+        return ScenarioNotes.namedIfSeveral(report, TimeNotes::waiver);
     }
 
     private static Optional<String> waiver(Measured measured) {
@@ -135,10 +135,4 @@ public final class TimeNotes {
         return broken ? Optional.empty() : check.waiver().map(Waiver.Granted::sentence);
     }
 
-    /** Names the scenario if the report has several. */
-    private static List<String> ofEach(Result report, Function<Measured, Optional<String>> note) {
-        return report.scenarios().size() == 1
-                ? report.measured().stream().map(note).flatMap(Optional::stream).toList()
-                : ScenarioNotes.named(report, note);
-    }
 }

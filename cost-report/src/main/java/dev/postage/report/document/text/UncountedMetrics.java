@@ -59,6 +59,8 @@ public final class UncountedMetrics {
     public static List<String> notes(Map<String, String> reasons, List<MetricId> limited) {
         Map<String, List<String>> labelsByReason = new LinkedHashMap<>();
         Map<String, String> shown = new LinkedHashMap<>(reasons);
+        // it has a note of its own
+        shown.remove(MetricType.COMPILED_BYTES.key());
         // many JVMs lack these by design, so they only matter if a limit goes unchecked
         Stream.of(MetricType.LOCKS_SHARED, MetricType.LOCKS_INSTRUCTIONS, MetricType.LOCKS_READ)
                 .filter(type -> limited.stream().noneMatch(metric -> metric.type() == type))

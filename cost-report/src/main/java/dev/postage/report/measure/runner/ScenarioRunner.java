@@ -1,5 +1,7 @@
 package dev.postage.report.measure.runner;
 
+import dev.postage.report.launch.PlainJvm;
+import dev.postage.report.launch.PlainRunner;
 import dev.postage.agent.counts.PeakMemory;
 import dev.postage.report.code.classpath.IndirectOptions;
 import dev.postage.report.code.classpath.JavaArguments;
@@ -49,6 +51,7 @@ public final class ScenarioRunner {
     private boolean startsAhead;
     private boolean isolated;
     private final Set<ScenarioPlan> reachingOut = new HashSet<>();
+    private final Set<ScenarioPlan> drawingRandomNumbers = new HashSet<>();
     private final Map<ScenarioPlan, WorkloadReader.Contacts> contacts = new HashMap<>();
     private List<Expected> expected = List.of();
 
@@ -120,6 +123,20 @@ public final class ScenarioRunner {
     /** Whether one of its runs of the scenario has written a file or reached another process. */
     public boolean hasReachedOut(ScenarioPlan plan) {
         return reachingOut.contains(plan);
+    }
+
+    /** Whether one of those runs has drawn random numbers that only the agent makes repeatable. */
+    public boolean hasDrawnRandomNumbers(ScenarioPlan plan) {
+        return drawingRandomNumbers.contains(plan);
+    }
+
+    /**
+     * A runner without the agent, which has a folder of its own.
+     *
+     * @throws LaunchException if that cannot be created
+     */
+    public PlainRunner uncounted() throws LaunchException {
+        return new PlainRunner(PlainJvm.like(shared.jvm(), TempFolder.make(launcher.cleanup())), launcher);
     }
 
     /** What its runs of the scenario have shown about ports and input files. */
@@ -344,6 +361,9 @@ public final class ScenarioRunner {
             if (log.reachedOut()) {
                 reachingOut.add(plan);
             }
+            if (!log.randomClasses().isEmpty()) {
+ drawingRandomNumbers.add(plan);
+ }
             contacts.put(plan, contactsOf(plan).with(log.reachedOtherProcesses(), log.filesRead()));
             if (isolated && log.reachedOut()) {
                 throw new LaunchException(plan.name() + " may share a file or port with other scenarios");

@@ -1,5 +1,6 @@
 package dev.postage.report.measure.timing;
 
+import dev.postage.report.measure.recording.ThreadAllocationEvent;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
 import java.nio.file.Files;

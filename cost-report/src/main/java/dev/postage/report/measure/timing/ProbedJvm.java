@@ -1,5 +1,6 @@
 package dev.postage.report.measure.timing;
 
+import dev.postage.report.launch.ProbeJar;
 import dev.postage.report.launch.AgentPath;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
@@ -36,14 +37,7 @@ final class ProbedJvm implements Stopwatch {
         this.plan = plan;
         this.listener = listener;
         this.totals = runner.folder().resolve("usage");
-        Path jar = runner.folder().resolve("probe.jar");
-        try {
-            writeProbe(jar);
-        } catch (IOException e) {
-            throw new LaunchException("the file " + jar + " cannot be written: " + e.getMessage());
-        }
-        // a program on the module path may not require the module that the probe reads from
-        this.options = List.of("--add-modules=jdk.management", "-javaagent:" + AgentPath.loadable(jar) + "=" + totals);
+        this.options = ProbeJar.options(runner.folder(), List.of(UsageProbe.class.getName()), totals.toString());
     }
 
     @Override
@@ -73,15 +67,4 @@ final class ProbedJvm implements Stopwatch {
         }
     }
 
-    private static void writeProbe(Path jar) throws IOException {
-        Manifest manifest = new Manifest();
-        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        manifest.getMainAttributes().putValue("Premain-Class", UsageProbe.class.getName());
-        String name = UsageProbe.class.getName().replace('.', '/') + ".class";
-        try (InputStream in = UsageProbe.class.getResourceAsStream("/" + name);
-                JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
-            out.putNextEntry(new JarEntry(name));
-            in.transferTo(out);
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package dev.postage.report.measure.timing;
 
+import dev.postage.report.measure.recording.Recording;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
 import dev.postage.report.launch.ScenarioPlan;

@@ -1,5 +1,6 @@
 package dev.postage.report.measure.timing;
 
+import dev.postage.report.measure.recording.Recording;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.ThreadFilter;
 import java.io.IOException;

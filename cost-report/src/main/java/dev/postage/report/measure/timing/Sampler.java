@@ -1,5 +1,6 @@
 package dev.postage.report.measure.timing;
 
+import dev.postage.report.measure.recording.AsyncProfilerLibrary;
 import dev.postage.report.launch.AgentPath;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
@@ -16,9 +17,6 @@ public sealed interface Sampler {
      * @param library its native part, as a file
      */
     record AsyncProfiler(Path library) implements Sampler {
-        /** Keeps the command line (bit 0) and the system properties (bit 1) out of the recording. */
-        private static final String NO_SECRETS = "jfropts=3";
-
         private static final String ERROR = "[ERROR] ";
         private static final String HEADLINE = "Error occurred during initialization";
 
@@ -37,7 +35,7 @@ public sealed interface Sampler {
 
         /** The option that starts it with a JVM; it writes the recording when the JVM ends. */
         String option(ProfiledEvent event, Path recording) {
-            return "-agentpath:" + library + "=start," + event.arguments() + ",jfr," + NO_SECRETS + ",file="
+            return "-agentpath:" + library + "=start," + event.arguments() + ",jfr," + AsyncProfilerLibrary.NO_SECRETS + ",file="
                     + recording;
         }
     }

@@ -45,8 +45,7 @@ public final class SecondOpinion {
             if (measured.isPresent()) {
                 listener.scenarioBegins("timing " + plan.name(), plans.indexOf(plan) + 1, plans.size());
                 long messages = measured.get().costs().runs().getFirst().size().asked();
-                Timing timing = Timings.of(plan, time(new Subject(plan, messages)), Optional.empty());
-                timings.add(withTypes(timing, plan, measured.get()));
+                timings.add(Timings.of(plan, time(new Subject(plan, messages)), Optional.empty()));
             }
         }
         return timings;
@@ -98,33 +97,4 @@ public final class SecondOpinion {
         return stopwatches.get(plan);
     }
 
-    /** After a broken limit on allocations, samples the grown types in JVMs of their own, whose time is not used. */
-    private Timing withTypes(Timing timing, ScenarioPlan plan, Measured measured) throws InterruptedException {
-        List<TypeGrowth> grown = measured.judgement().grown().types();
-        if (timing.now().isEmpty() || grown.isEmpty() || timing.now().get().allocatesNothing()) {
-            return timing;
-        }
-        Timing.Side side = timing.now().get();
-        try {
-            TypeSamples samples =
-                    new TypeSamples(allocations(plan, side), side.bytes().mean().doubleValue());
-            return timing.withTypes(samples.of(grown, measured.messages()));
-        } catch (LaunchException | IOException e) {
-            return timing.withNote("The allocated types were not sampled: " + e.getMessage() + ".");
-        }
-    }
-
-    private CallTree allocations(ScenarioPlan plan, Timing.Side side)
-            throws LaunchException, IOException, InterruptedException {
-        PlainRunner runner = engine.uncounted(plan, Duration.ZERO);
-        return new Profiler(
-                        runner,
-                        plan.counting(ThreadFilter.standard()),
-                        ProfiledEvent.ALLOC,
-                        Sampler.choose(ProfiledEvent.ALLOC, runner),
-                        messages -> listener.runBegins("sampling " + plan.name(), messages))
-                .after(side.sampling().warmUpMessages(), side.sampling().timedMessages())
-                .taken()
-                .tree();
-    }
 }

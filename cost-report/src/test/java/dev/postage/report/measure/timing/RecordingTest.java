@@ -1,5 +1,8 @@
 package dev.postage.report.measure.timing;
 
+import dev.postage.report.measure.recording.StackFrames;
+import dev.postage.report.measure.recording.RecordingException;
+import dev.postage.report.measure.recording.Recording;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

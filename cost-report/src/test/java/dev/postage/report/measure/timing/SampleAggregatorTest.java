@@ -1,5 +1,7 @@
 package dev.postage.report.measure.timing;
 
+import dev.postage.report.measure.recording.StackFrames;
+import dev.postage.report.measure.recording.Recording;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.measure.timing.SampledProfile.Samples;

@@ -84,23 +84,6 @@ final class TimedProgramTest {
         assertThat(Intervals.ratio(List.of(1.0, -1.0), List.of(1.0, -1.0))).isEmpty();
     }
 
-    @Test
-    void aTypeIsOnlyReportedIfThereAreEnoughSamplesToFindIt() {
-        Allocation none = new Allocation(0, 0);
-        List<TypeGrowth> grown = List.of(
-                new TypeGrowth("Kept", none, new Allocation(10, 320)),
-                new TypeGrowth("Removed", none, new Allocation(10, 320)),
-                new TypeGrowth("Rare", none, new Allocation(1, 16)));
-        CallTree samples = new CallTree(List.of(
-                new CallTree.Call(-1, MethodKey.allocated("Kept"), new Counts(0, 100, 6_400)),
-                new CallTree.Call(-1, MethodKey.allocated("Other"), new Counts(0, 900, 57_600))));
-
-        assertThat(new TypeSamples(samples, 320).of(grown, 10))
-                .containsExactly(
-                        new Timing.SampledType("Kept", new BigDecimal("32.000"), 100, 1_000),
-                        new Timing.SampledType("Removed", new BigDecimal("0.000"), 0, 1_000));
-    }
-
     private static Timing.Side time(Stopwatch stopwatch, long step, long most) throws Exception {
         TimedProgram program = new TimedProgram(step);
         while (program.wantsMore()) {

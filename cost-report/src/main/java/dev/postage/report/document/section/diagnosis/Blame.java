@@ -1,5 +1,6 @@
 package dev.postage.report.document.section.diagnosis;
 
+import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
@@ -112,7 +113,9 @@ record Blame(Measured measured, Culprits culprits) {
     }
 
     private Text text(LineCost line) {
-        Text text = Text.code(line.position()).then(LineFormatter.afterPosition(measured, culprits, line));
+        Text text = Text.code(line.position()).then(LineFormatter.afterPosition(measured, culprits, line)
+                + (culprits.cold() ? "" : CompiledNotes.ofLine(measured, line.className(), line.line(), line.counts())
+                        .map(clause -> "; " + clause).orElse("")));
         return line.mostlyAt()
                 .map(other -> text.then(", mostly where ")
                         .thenCode(other.position())

@@ -112,7 +112,7 @@ public final class FailureSection {
 
     private static boolean needsMethods(Measured measured) {
         if (SizeDiagnosis.explainsAll(measured)
-                || MetricFormatter.broken(measured).equals(List.of(Peak.METRIC))) {
+                || MetricFormatter.broken(measured).stream().allMatch(metric -> metric.type().isPeak() || metric.type().isAboutTheJit())) {
             return false;
         }
         Culprits culprits = measured.culprits();

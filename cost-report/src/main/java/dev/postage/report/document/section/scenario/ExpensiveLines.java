@@ -1,5 +1,6 @@
 package dev.postage.report.document.section.scenario;
 
+import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.waste.Waste;
@@ -93,7 +94,8 @@ public final class ExpensiveLines {
         }
 
         String mainCost() {
-            return LineFormatter.mainCost(line) + shareOfTime(line, total(scenario));
+            return LineFormatter.mainCost(line) + shareOfTime(line, total(scenario))
+ + CompiledNotes.ofLine(scenario, line.className(), line.line(), line.counts()).map(clause -> "; " + clause).orElse("");
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.postage.report.document.section.scenario;
 
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.suite.TestedLines;
@@ -56,7 +58,7 @@ public final class SourceSection {
             List<Metric> metrics,
             List<Waste> advice,
             Culprits culprits,
-            List<LineCost> order) {}
+            List<LineCost> order, Optional<Measured> scenario) {}
 
     /** @param files looks up source files by name; empty to leave their text out */
     public SourceSection(Result report, Optional<Function<String, List<SourceText>>> files) {
@@ -82,7 +84,7 @@ public final class SourceSection {
                     Culprits.NONE,
                     suites.get(i).inOrder(/* all= */ false).stream()
                             .map(TestedLines.Line::cost)
-                            .toList());
+                            .toList(), Optional.empty());
             content.add(listings("source-" + i, subject, lines.methods()));
         }
         return content.explanation(
@@ -134,7 +136,7 @@ public final class SourceSection {
                     lines(scenario).advice(),
                     scenario.culprits(),
                     Stream.concat(scenario.culprits().lines().stream(), expensive.inOrder(scenario).stream())
-                            .toList());
+                            .toList(), Optional.of(scenario));
             Listings listings = listings(id, subject, lines(scenario).methods());
             String name = scenario.name() + ": "
                     + Numbers.cost(scenario.steady().of(Metric.INSTRUCTIONS)) + " instructions per message";
@@ -192,6 +194,9 @@ public final class SourceSection {
                     .map(metric -> cell(metric, line, subject.messages()))
                     .toList();
             List<Text> notes = notes(subject, here, line.counts());
+            subject.scenario()
+                    .flatMap(scenario -> CompiledNotes.ofLine(scenario, method.className(), line.line(), line.counts()))
+                    .ifPresent(clause -> notes.add(Text.of(PlainText.capitalized(clause) + ".").in(Tone.FAINT)));
             rows.put(line.line(), new Listings.Row(line.line(), code, description, percent, numbers, notes));
         }
         return new Listings.Listing(

@@ -175,7 +175,7 @@ public record ItemTables(boolean complete) {
             case SQL_STATEMENTS -> Noun.Special.STATEMENT;
             case RETAINED_OBJECTS, RETAINED_BYTES -> new Noun.Plain("type");
             case LOCKS_SHARED, LOCKS_INSTRUCTIONS, LOCKS_READ -> new Noun.Plain("lock");
-            case NATIVE_CALLS -> new Noun.Plain("method");
+            case NATIVE_CALLS, UNCOMPILED_METHODS -> new Noun.Plain("method");
             default -> new Noun.Plain("kind");
         };
     }

@@ -1,4 +1,4 @@
-package dev.postage.report.measure.timing;
+package dev.postage.report.measure.recording;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,17 +15,17 @@ import one.jfr.event.Event;
  *
  * @param file its name in messages
  */
-record Recording(Path file, ByteBuffer content) {
-    static final int SIGNATURE = 0x464c5200;
+public record Recording(Path file, ByteBuffer content) {
+    public static final int SIGNATURE = 0x464c5200;
     private static final int HEADER = 68;
 
-    static Recording read(Path file) throws IOException {
+    public static Recording read(Path file) throws IOException {
         return new Recording(file, ByteBuffer.wrap(Files.readAllBytes(file)));
     }
 
     /** Gets each event while the reader holds the constants it refers to. */
     @FunctionalInterface
-    interface Visitor {
+    public interface Visitor {
         void visit(JfrReader reader, Event event);
     }
 
@@ -34,7 +34,7 @@ record Recording(Path file, ByteBuffer content) {
      *
      * @throws RecordingException if the recording is damaged
      */
-    void forEach(Visitor visitor) throws RecordingException {
+    public void forEach(Visitor visitor) throws RecordingException {
         requireWholeChunks();
         long events = 0;
         try (JfrReader reader = new JfrReader(content.duplicate())) {

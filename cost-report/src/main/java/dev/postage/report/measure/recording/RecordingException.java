@@ -1,4 +1,4 @@
-package dev.postage.report.measure.timing;
+package dev.postage.report.measure.recording;
 
 import java.io.IOException;
 import java.io.Serial;

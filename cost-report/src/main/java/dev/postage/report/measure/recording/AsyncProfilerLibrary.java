@@ -1,4 +1,4 @@
-package dev.postage.report.measure.timing;
+package dev.postage.report.measure.recording;
 
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
@@ -15,17 +15,20 @@ import java.util.Optional;
  * @param system the value of {@code os.name}
  * @param processor the value of {@code os.arch}
  */
-record AsyncProfilerLibrary(String system, String processor) {
+public record AsyncProfilerLibrary(String system, String processor) {
+    /** The option that keeps the command line (bit 0) and the system properties (bit 1) out of a recording. */
+    public static final String NO_SECRETS = "jfropts=3";
+
     private static final String FILE = "libasyncProfiler.so";
     private static final Map<String, String> PROCESSORS =
             Map.of("amd64", "x64", "x86_64", "x64", "aarch64", "arm64", "arm64", "arm64");
 
-    static AsyncProfilerLibrary ofThisMachine() {
+    public static AsyncProfilerLibrary ofThisMachine() {
         return new AsyncProfilerLibrary(System.getProperty("os.name"), System.getProperty("os.arch"));
     }
 
     /** The platform's name for messages. */
-    String platform() {
+    public String platform() {
         return system + " on " + processor;
     }
 
@@ -35,7 +38,7 @@ record AsyncProfilerLibrary(String system, String processor) {
      * @return empty if there is none for this platform
      * @throws LaunchException if the file cannot be written
      */
-    Optional<Path> unpacked(Path folder) throws LaunchException {
+    public Optional<Path> unpacked(Path folder) throws LaunchException {
         Path file = folder.resolve(FILE);
         try (InputStream library =
                 AsyncProfilerLibrary.class.getClassLoader().getResourceAsStream(resourceFolder() + "/" + FILE)) {

@@ -1,4 +1,4 @@
-package dev.postage.report.measure.timing;
+package dev.postage.report.measure.recording;
 
 import dev.postage.report.runs.GeneratedClassNames;
 import dev.postage.report.runs.MethodKey;
@@ -24,7 +24,7 @@ public final class StackFrames {
     private StackFrames() {}
 
     /** The frames of a stack trace, outermost first; empty if the sample has none. */
-    static List<MethodKey> path(JfrReader reader, int stackTrace) {
+    public static List<MethodKey> path(JfrReader reader, int stackTrace) {
         StackTrace stack = reader.stackTraces.get(stackTrace);
         List<MethodKey> path = new ArrayList<>();
         for (int i = stack == null ? -1 : stack.methods.length - 1; i >= 0; i--) {
@@ -34,7 +34,12 @@ public final class StackFrames {
     }
 
     /** The leaf frame that stands for objects of a class. */
-    static MethodKey allocated(JfrReader reader, long classId) {
+    public static MethodKey allocated(JfrReader reader, long classId) {
+        return MethodKey.allocated(typeName(reader, classId));
+    }
+
+    /** The normalised name of a class, with arrays written as in Java source. */
+    public static String typeName(JfrReader reader, long classId) {
         ClassRef type = reader.classes.get(classId);
         String name = type == null ? "" : text(reader, type.name).replace('/', '.');
         int dimensions = name.lastIndexOf('[') + 1;
@@ -46,10 +51,10 @@ public final class StackFrames {
                             .returnType()
                             .getName();
         }
-        return MethodKey.allocated(GeneratedClassNames.normalised(element) + "[]".repeat(dimensions));
+        return GeneratedClassNames.normalised(element) + "[]".repeat(dimensions);
     }
 
-    static boolean isJava(MethodKey method) {
+    public static boolean isJava(MethodKey method) {
         return !method.className().startsWith(NATIVE);
     }
 

@@ -1,11 +1,11 @@
-package dev.postage.report.measure.timing;
+package dev.postage.report.measure.recording;
 
 import one.jfr.JfrReader;
 import one.jfr.event.Event;
 
 /** The JFR event with the bytes that a thread has allocated since it started. */
 public final class ThreadAllocationEvent extends Event {
-    static final String NAME = "jdk.ThreadAllocationStatistics";
+    public static final String NAME = "jdk.ThreadAllocationStatistics";
 
     private final long bytes;
 

@@ -1,0 +1,120 @@
+package dev.postage.report.verdict;
+
+import java.util.Comparator;
+import dev.postage.report.runs.PlatformChange;
+import dev.postage.report.cost.Cost;
+import java.util.Set;
+import dev.postage.report.baseline.DefaultLimit;
+import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Compilation;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import dev.postage.report.baseline.Baseline;
+import java.math.BigDecimal;
+import java.util.List;
+import dev.postage.report.runs.CompiledCode;
+import java.util.ArrayList;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.runs.CompiledCode.Refusal;
+import dev.postage.report.runs.CompiledCode.Stored;
+import dev.postage.report.runs.CompiledCode.Survivor;
+
+/** How the compiled code differs from the baseline's, and what follows for the default limits. */
+public final class CompiledChange {
+    /** A baseline does not list it, and it only applies to a {@linkplain #isCliff cliff}. */
+    private static final Limit NO_GROWTH = Limit.of(List.of(new DefaultLimit(Compilation.BYTES, BigDecimal.ZERO, BigDecimal.ZERO))).getFirst();
+
+    private final Recorded baseline;
+    private final Stored saved;
+    private final Cost cost;
+    private final CompiledCode now;
+
+    private CompiledChange(Recorded baseline, Stored saved, Cost cost, CompiledCode now) {
+        this.baseline = baseline;
+        this.saved = saved;
+        this.cost = cost;
+        this.now = now;
+    }
+
+    /** Empty unless both sides were compiled, by the same JDK. */
+    public static Optional<CompiledChange> of(Judged judged) {
+        return savedFor(judged).flatMap(entry -> between(entry, judged.cost()));
+    }
+
+    static Optional<CompiledChange> between(Recorded baseline, Cost cost) {
+        return Stored.in(baseline.fingerprint())
+                .filter(_ -> isComparable(baseline, cost))
+                .flatMap(saved -> cost.compiled().map(now -> new CompiledChange(baseline, saved, cost, now)));
+    }
+
+    /** The baseline's entry, if it has a figure that a new one could be compared with. */
+    public static Optional<Recorded> savedFor(Judged judged) {
+        boolean comparable = judged.verdict().obstacles().stream().allMatch(Verdict.Obstacle::ofAPart);
+        return judged.baseline().flatMap(Baseline::entry).filter(entry -> comparable && isComparable(entry, judged.cost()));
+    }
+
+    private static boolean isComparable(Recorded baseline, Cost cost) {
+        return baseline.figures().metrics().contains(Compilation.BYTES)
+                && PlatformChange.between(baseline.fingerprint(), cost.runs().fingerprint()).isEmpty();
+    }
+
+    /** Whether a limit is broken that unchanged compiled code would excuse. */
+    public static boolean couldWaive(Judged judged) {
+        return judged.comparable().filter(entry -> !entry.isStrict()).isPresent()
+                && judged.checks().stream().anyMatch(CompiledChange::breaksDefaultOnAllocation);
+    }
+
+    private static boolean breaksDefaultOnAllocation(LimitCheck check) {
+        return check.breaksDefault() && (check.metric() == Metric.BLOCKS || check.metric() == Metric.BYTES);
+    }
+
+    /** The checks without the breaches that the JIT removes, and with the one that it causes. */
+    List<LimitCheck> appliedTo(List<LimitCheck> checks) {
+        List<LimitCheck> all = new ArrayList<>(checks);
+        if (!baseline.isStrict() && now.bytes() == Compilation.BYTES.of(baseline.asSaved())) {
+            all.replaceAll(check -> breaksDefaultOnAllocation(check) ? Waiver.REMOVED_BY_JIT.applyTo(check) : check);
+        }
+        boolean leftToUser = checks.stream().anyMatch(check -> check.metric().equals(Compilation.BYTES) && check.limit().needsBaseline());
+        if (isCliff() && !leftToUser) {
+            all.add(NO_GROWTH.check(baseline.figures().steady(Compilation.BYTES), cost.steady(Compilation.BYTES)));
+        }
+        return all;
+    }
+
+    /** Whether objects escape that did not, and a new refusal explains that. */
+    public boolean isCliff() {
+        return escapes() && !newRefusals().isEmpty();
+    }
+
+    /** Whether the compiled code has grown by a byte per message more than the counted bytes explain. */
+    public boolean escapes() {
+        long compiled = now.bytes() - Compilation.BYTES.of(baseline.figures().steady());
+        long counted = cost.figures().steady().bytes() - baseline.asSaved().bytes();
+        return compiled - Math.max(0, counted) >= cost.figures().messages();
+    }
+
+    /** The refusals that the baseline lacks. A new method was never inlined, so it only counts if objects escape. */
+    public List<Refusal> newRefusals() {
+        Set<String> known = baseline.methods().keySet().stream().map(Refusal::nameOf).collect(Collectors.toSet());
+        return now.refusals().stream()
+                .filter(refusal -> !saved.refusals().contains(refusal.key()))
+                .filter(refusal -> escapes() || known.contains(refusal.method()))
+                .toList();
+    }
+
+    /** The survivors whose type their method allocates more of than it did, the largest growth first. */
+    public List<Survivor> newSurvivors() {
+        if (saved.survivors().isEmpty() || now.survivors().isEmpty()) {
+            return List.of();
+        }
+        return now.survivors().get().stream()
+                .filter(survivor -> growth(survivor) > 0)
+                .sorted(Comparator.comparingLong(survivor -> -growth(survivor)))
+                .toList();
+    }
+
+    private long growth(Survivor survivor) {
+        return now.stored().survivors().orElseThrow().get(survivor.key())
+                - saved.survivors().orElseThrow().getOrDefault(survivor.key(), 0L);
+    }
+}
