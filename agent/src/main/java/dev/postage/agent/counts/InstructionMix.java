@@ -38,7 +38,7 @@ public record InstructionMix(long bits) {
         INTERFACE_CALL,
         /** A cast or {@code instanceof}. */
         TYPE_CHECK,
-        /** Writing a volatile field, in a method that does so every time it is called. */
+        /** Writing a volatile field, in every call of a method or in every pass of a loop. */
         VOLATILE_WRITE
     }
 

@@ -1,5 +1,10 @@
 package dev.postage.report.verdict;
 
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.runs.time.Work;
+import dev.postage.report.runs.TimeEstimate;
+import java.util.Map;
 import java.util.Comparator;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.cost.Cost;
@@ -23,6 +28,12 @@ import dev.postage.report.runs.CompiledCode.Survivor;
 public final class CompiledChange {
     /** A baseline does not list it, and it only applies to a {@linkplain #isCliff cliff}. */
     private static final Limit NO_GROWTH = Limit.of(List.of(new DefaultLimit(Compilation.BYTES, BigDecimal.ZERO, BigDecimal.ZERO))).getFirst();
+
+    private static final Set<Work> REMOVABLE =
+            Set.of(Work.DIRECT_CALL, Work.VIRTUAL_CALL, Work.INTERFACE_CALL, Work.OBJECT, Work.ALLOCATED_BYTE);
+
+    /** As much as the default limit on instructions allows. */
+    private static final int FREE_PERCENT = 5;
 
     private final Recorded baseline;
     private final Stored saved;
@@ -72,13 +83,51 @@ public final class CompiledChange {
     List<LimitCheck> appliedTo(List<LimitCheck> checks) {
         List<LimitCheck> all = new ArrayList<>(checks);
         if (!baseline.isStrict() && now.bytes() == Compilation.BYTES.of(baseline.asSaved())) {
-            all.replaceAll(check -> breaksDefaultOnAllocation(check) ? Waiver.REMOVED_BY_JIT.applyTo(check) : check);
+            all.replaceAll(this::waivedIfFree);
         }
         boolean leftToUser = checks.stream().anyMatch(check -> check.metric().equals(Compilation.BYTES) && check.limit().needsBaseline());
         if (isCliff() && !leftToUser) {
             all.add(NO_GROWTH.check(baseline.figures().steady(Compilation.BYTES), cost.steady(Compilation.BYTES)));
         }
         return all;
+    }
+
+    private LimitCheck waivedIfFree(LimitCheck check) {
+        if (breaksDefaultOnAllocation(check)) {
+            return Waiver.REMOVED_BY_JIT.applyTo(check);
+        }
+        boolean onWork = check.limit().measure().equals(Measure.steady(Metric.INSTRUCTIONS))
+                || check.limit().measure().equals(Measure.steady(MetricId.time()));
+        return onWork && check.breaksDefault() && newRefusals().isEmpty() && growsOnlyByCalls() ? Waiver.INLINED.applyTo(check) : check;
+    }
+
+    /**
+     * Whether the work has hardly grown, once the JIT has inlined the calls and removed the new objects. The estimate of time
+     * guesses which instructions a method runs, so the exact number of those outside tiny methods must agree with it.
+     */
+    private boolean growsOnlyByCalls() {
+        Map<Work, Long> before = TimeEstimate.quantities(baseline.asSaved());
+        Map<Work, Long> after = TimeEstimate.quantities(cost.figures().steady());
+        before.keySet().removeAll(REMOVABLE);
+        after.keySet().removeAll(REMOVABLE);
+        long moreTime = nanoseconds(after) - nanoseconds(before);
+        long moreInstructions = outsideTinyMethods(after) - outsideTinyMethods(before);
+        // one exception or system call would otherwise make room for thousands of instructions
+        before.keySet().removeIf(work -> !work.isBytecode());
+        return !before.isEmpty()
+                && 100 * moreTime <= FREE_PERCENT * nanoseconds(before)
+                && 100 * moreInstructions <= FREE_PERCENT * outsideTinyMethods(before);
+    }
+
+    private static long outsideTinyMethods(Map<Work, Long> work) {
+        return work.keySet().stream()
+                .filter(kind -> kind.isBytecode() && kind != Work.ACCESSOR && kind != Work.FORCED_INLINE)
+                .mapToLong(work::get)
+                .sum();
+    }
+
+    private static long nanoseconds(Map<Work, Long> work) {
+        return MetricId.time().of(TimeEstimate.of(work));
     }
 
     /** Whether objects escape that did not, and a new refusal explains that. */

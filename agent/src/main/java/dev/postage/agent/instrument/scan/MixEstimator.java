@@ -17,6 +17,13 @@ final class MixEstimator {
     private static final int LOOP_SHIFT = 3;
     private static final int DEEPEST_LOOP = 3;
     private static final int KINDS = Kind.values().length;
+
+    @SuppressWarnings("EnumOrdinal") // InstructionMix takes the weights by ordinal
+    private static final int FENCE = Kind.VOLATILE_WRITE.ordinal();
+
+    @SuppressWarnings("EnumOrdinal")
+    private static final int FIELD = Kind.FIELD.ordinal();
+
     private static final byte MOVE = -1;
     private static final byte COLD = -2;
 
@@ -28,6 +35,10 @@ final class MixEstimator {
     /** For each instruction that heads a loop, the position after the loop; otherwise 0. */
     private int[] loopEnds = new int[kinds.length];
 
+    /** Pairs of the position of a jump and the bytecode offset of its target. */
+    private int[] jumps = new int[8];
+
+    private int jumpsUsed;
     private int length;
     private int blockStart;
     private boolean inHandler;
@@ -58,6 +69,11 @@ final class MixEstimator {
 
     /** The last instruction may jump to this bytecode offset. */
     void jumped(int offset) {
+        if (jumpsUsed == jumps.length) {
+            jumps = Arrays.copyOf(jumps, 2 * jumpsUsed);
+        }
+        jumps[jumpsUsed++] = length - 1;
+        jumps[jumpsUsed++] = offset;
         if (positions.has(offset)) {
             loopEnds[positions.get(offset)] = length;
         }
@@ -86,21 +102,35 @@ final class MixEstimator {
             }
             long weight = kinds[i] == COLD ? 0 : 1L << (LOOP_SHIFT * depth);
             total += weight;
-            if (kinds[i] >= 0) {
+            // a volatile write costs as much as a hundred other instructions, so one that may be skipped must not be guessed at
+            if (kinds[i] == FENCE && !facts.singlePath() && (depth == 0 || mayBeSkipped(i))) {
+                weights[FIELD] += weight;
+            } else if (kinds[i] >= 0) {
                 weights[kinds[i]] += weight;
             }
         }
-        return InstructionMix.of(shape(className, name, facts, total), onlyCertainFences(weights, facts), total);
+        return InstructionMix.of(shape(className, name, facts, total), weights, total);
     }
 
-    /** A volatile write costs as much as a hundred other instructions, so one that may be skipped must not be guessed at. */
-    @SuppressWarnings("EnumOrdinal") // InstructionMix takes the weights by ordinal
-    private static long[] onlyCertainFences(long[] weights, MethodFacts facts) {
-        if (!facts.singlePath()) {
-            weights[Kind.FIELD.ordinal()] += weights[Kind.VOLATILE_WRITE.ordinal()];
-            weights[Kind.VOLATILE_WRITE.ordinal()] = 0;
+    /** Whether a jump can pass over an instruction, other than by leaving a loop that it is in. */
+    private boolean mayBeSkipped(int position) {
+        for (int i = 0; i < jumpsUsed && jumps[i] < position; i += 2) {
+            int target = positions.get(jumps[i + 1]);
+            boolean continues = target <= jumps[i] && loopEnds[target] > position;
+            if (continues || (target > position && !leavesLoop(jumps[i], target, position))) {
+                return true;
+            }
         }
-        return weights;
+        return false;
+    }
+
+    private boolean leavesLoop(int jump, int target, int position) {
+        for (int head = jump; head >= 0; head--) {
+            if (loopEnds[head] > position && loopEnds[head] <= target) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Shape shape(String className, String name, MethodFacts facts, long instructions) {

@@ -1,5 +1,7 @@
 package dev.postage.report.document.text;
 
+import java.util.Collections;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.code.classes.MethodLengths;
 import dev.postage.report.cost.Compilation;
 import dev.postage.report.runs.Counts;
@@ -61,7 +63,9 @@ public final class CompiledNotes {
         if (missing != null) {
             return Optional.of("Compiled code was not measured, so the counts decide alone: " + PlainText.withFullStop(missing));
         }
-        if (details.compiledCode().isEmpty() || MetricFormatter.broken(measured).contains(Compilation.BYTES)) {
+        // a failure on allocation says for each line what remains
+        List<MetricId> allocation = List.of(Metric.BLOCKS, Metric.BYTES, Compilation.BYTES);
+        if (details.compiledCode().isEmpty() || !Collections.disjoint(MetricFormatter.broken(measured), allocation)) {
             return Optional.empty();
         }
         CompiledDetails compiled = details.compiledCode().get();

@@ -29,6 +29,10 @@ public final class Headline {
         if (worst.limit().measure().isOfSomeMessages()) {
             return ofSomeMessages(measured, worst);
         }
+        if (worst.metric().type() == MetricType.COMPILED_BYTES) {
+            // the estimate of time knows nothing of it
+            return clause(worst);
+        }
         if (worst.metric().type() == MetricType.UNCOMPILED_METHODS) {
             return CompiledNotes.uncompiled(measured).orElseGet(() -> clause(worst));
         }
