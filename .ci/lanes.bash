@@ -66,7 +66,7 @@ lane() {
       sample cost-report 'GateIT#halfAPerCent*' SuiteGateIT 'ServiceIT#namesTheLineOfALeak*' WasteIT ScaffoldingIT LogLinesIT \
         SecretsIT 'BenchmarksIT#checksABaselineInOneJvm*' 'ServiceIT#chargesEach*' 'RepeatedWorkIT#count*' BaselineRulesIT \
         'CountIT#countsAnObject*' 'CountIT#findsOneMore*' 'CountIT#reportsAProgram*' 'FlameIT#*OnJava25' 'BenchCodeIT#theTermination*' \
-        ReplayIT UntouchedRepositoryIT SuiteCacheIT LiveServiceIT EngineExampleIT
+        ReplayIT 'CompiledCodeIT#waives*' UntouchedRepositoryIT SuiteCacheIT LiveServiceIT EngineExampleIT
       ;;
     cost-report-21) failsafe cost-report 21 each-jdk DefaultModeIT,RetainedMemoryIT ;;
     cost-report-17) failsafe cost-report 17 each-jdk ;;

@@ -22,6 +22,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.result.Draft;
 import dev.postage.report.result.Result;
+import dev.postage.timing.CompiledProbe;
 import dev.postage.timing.UsageProbe;
 import java.io.IOException;
 import java.io.Serial;
@@ -233,14 +234,15 @@ final class LayersTest {
                 .check(MAIN);
     }
 
-    // A timed JVM gets only this class file.
+    // A timed JVM gets only one of these class files.
     @Test
-    void theUsageProbeNeedsOnlyTheJdk() {
+    void theProbesNeedOnlyTheJdk() {
         classes()
                 .should()
-                .onlyDependOnClassesThat(
-                        resideInAnyPackage("java..", "com.sun.management").or(equivalentTo(UsageProbe.class)))
-                .check(new ClassFileImporter().importClasses(UsageProbe.class));
+                .onlyDependOnClassesThat(resideInAnyPackage("java..", "com.sun.management")
+                        .or(equivalentTo(UsageProbe.class))
+                        .or(equivalentTo(CompiledProbe.class)))
+                .check(new ClassFileImporter().importClasses(UsageProbe.class, CompiledProbe.class));
     }
 
     // The extensions run in the user's build, and ask for its JDK.

@@ -37,7 +37,7 @@ public record MessageLog(List<String> kinds, Map<String, long[]> columns, int lo
         try (DataOutputStream out = new DataOutputStream(new FileOutputStream(file.toFile()))) {
             // in one piece each, because the JDK's streams are instrumented and slow
             out.writeInt(loop);
- out.writeUTF(place);
+            out.writeUTF(place);
             out.writeInt(kinds.size());
             byte[] names = String.join("\n", kinds).getBytes(StandardCharsets.UTF_8);
             out.writeInt(names.length);
@@ -61,7 +61,7 @@ public record MessageLog(List<String> kinds, Map<String, long[]> columns, int lo
     public static MessageLog read(Path file) throws IOException {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             int loop = in.readInt();
- String place = in.readUTF();
+            String place = in.readUTF();
             int messages = in.readInt();
             String names = new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8);
             Map<String, long[]> columns = new TreeMap<>();

@@ -60,6 +60,8 @@ class InstructionMixTest {
     void aVolatileWriteCountsOnlyIfItAlwaysHappens() {
         assertThat(mix(Sample.class, "publish").share(Kind.VOLATILE_WRITE)).isEqualTo(16);
         assertThat(mix(Sample.class, "lazily").share(Kind.VOLATILE_WRITE)).isZero();
+        assertThat(mix(Sample.class, "publishEach").share(Kind.VOLATILE_WRITE)).isPositive();
+        assertThat(mix(Sample.class, "publishSome").share(Kind.VOLATILE_WRITE)).isZero();
     }
 
     @Test
@@ -130,6 +132,21 @@ class InstructionMixTest {
 
         void publish(String value) {
             name = value;
+        }
+
+        void publishEach(String[] all) {
+            for (String each : all) {
+                name = each;
+            }
+        }
+
+        void publishSome(String[] all) {
+            for (String each : all) {
+                if (each == null) {
+                    continue;
+                }
+                name = each;
+            }
         }
 
         void lazily() {

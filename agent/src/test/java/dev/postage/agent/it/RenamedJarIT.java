@@ -39,7 +39,7 @@ class RenamedJarIT {
         assertThat(ended.out()).isEqualTo(other.printed());
         assertThat(CountsReader.read(out).fingerprint())
                 .containsEntry("other.agents", other.jarName() + " (before)")
-                .containsEntry("agent.version", version(renamed) + "+3");
+                .containsEntry("agent.version", version(renamed) + "+4");
     }
 
     private static String version(Path agent) throws IOException {

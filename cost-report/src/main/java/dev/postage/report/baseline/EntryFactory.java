@@ -22,10 +22,13 @@ final class EntryFactory {
     static Recorded of(Cost cost) {
         boolean varies = cost.scenario().expectation() == Expectation.VARIES
                 && cost.stability().repeats().size() > 1;
-        RunMetadata metadata =
-                cost.runs().metadata().with(new RunMetadata.Markers(/* converted= */ false, varies, /* strict= */ false, Optional.empty()));
-        RecordedScope scope =
-                new RecordedScope(withCompiledCode(withNamedMethods(metadata, cost), cost), Recorded.CoverageSize.of(cost.runs()), Set.of());
+        RunMetadata metadata = cost.runs()
+                .metadata()
+                .with(new RunMetadata.Markers(/* converted= */ false, varies, /* strict= */ false, Optional.empty()));
+        RecordedScope scope = new RecordedScope(
+                withCompiledCode(withNamedMethods(metadata, cost), cost),
+                Recorded.CoverageSize.of(cost.runs()),
+                Set.of());
         RecordedBreakdown breakdown = new RecordedBreakdown(
                 cost.methods(),
                 cost.breakdown().types(),

@@ -1,7 +1,5 @@
 package dev.postage.report.baseline;
 
-import java.util.stream.Collectors;
-import dev.postage.report.runs.CompiledCode;
 import static dev.postage.report.runs.NoiseThresholds.BUILT_IN_NOISE_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.RARE_ITEM_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.WHOLE_RUN_DIVISOR;
@@ -10,6 +8,7 @@ import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.size.Scaling;
+import dev.postage.report.runs.CompiledCode;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Libraries;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -49,7 +49,8 @@ record EntryUpdate(Recorded earlier, Recorded now) {
             StoredMetadata.TEST_SHARED);
 
     /** The same for what a new measurement may lack. */
-    static final Set<String> RENEWED_OR_REMOVED = Stream.concat(Stream.of(StoredMetadata.GATE), CompiledCode.Stored.ENTRIES.stream())
+    static final Set<String> RENEWED_OR_REMOVED = Stream.concat(
+                    Stream.of(StoredMetadata.GATE), CompiledCode.Stored.ENTRIES.stream())
             .collect(Collectors.toUnmodifiableSet());
 
     /** The entry to save. It always has the metrics and default limits of the new measurement. */
@@ -118,7 +119,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
         renewed.keySet().removeIf(name -> !ALWAYS_RENEWED.contains(name) && !RENEWED_OR_REMOVED.contains(name));
         Map<String, String> entries = StoredMetadata.write(earlier.metadata());
         entries.keySet().removeAll(RENEWED_OR_REMOVED);
- entries.putAll(renewed);
+        entries.putAll(renewed);
         return StoredMetadata.read(entries);
     }
 

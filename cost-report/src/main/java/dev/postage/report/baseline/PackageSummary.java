@@ -66,7 +66,8 @@ final class PackageSummary {
     /** Whether a summary keeps this fact about the program. The others change with every build. */
     private static boolean isStable(String name) {
         return EntryUpdate.ALWAYS_RENEWED.contains(name)
-                || EntryUpdate.RENEWED_OR_REMOVED.contains(name) || name.startsWith(Fingerprint.PLACE)
+                || EntryUpdate.RENEWED_OR_REMOVED.contains(name)
+                || name.startsWith(Fingerprint.PLACE)
                 || name.equals(StoredMetadata.EXPECT)
                 || name.equals(StoredMetadata.FOLLOWED_TASKS);
     }

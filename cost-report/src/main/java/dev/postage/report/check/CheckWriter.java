@@ -147,7 +147,8 @@ public record CheckWriter(
         List<String> unaccepted = UnacceptedGrowth.of(report.judged(), accepted.addedTo(earlier));
         BaselineFile measured = BaselineFile.of(name, costs);
         BaselineFile saved = strict.map(isStrict -> isStrict ? measured.strict() : measured)
- .orElseGet(() -> measured.asStrictAs(earlier)).keeping(earlier);
+                .orElseGet(() -> measured.asStrictAs(earlier))
+                .keeping(earlier);
         Path file = baselines.write(saved);
         int folded = accepted.remove(scenario ->
                 measured.scenarios().containsKey(scenario) || !saved.scenarios().containsKey(scenario));

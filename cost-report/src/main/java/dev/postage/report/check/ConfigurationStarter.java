@@ -184,7 +184,8 @@ public final class ConfigurationStarter {
 
     private Report measure(ScenarioPlan plan, MessageCount messages) throws LaunchException, InterruptedException {
         RunSeries series = new RunSeries(messages.deliveries(), false, 1)
-                .withConfirmation().withCompiledCode()
+                .withConfirmation()
+                .withCompiledCode()
                 .withLines(LineRun.ALWAYS);
         if (!BenchmarkSuite.isStartedBy(plan.program())) {
             return session.report(session.engine(), Request.unjudged(session.timed(plan), series), messages, () -> {});

@@ -1,6 +1,5 @@
 package dev.postage.report.check;
 
-import dev.postage.report.cost.Compilation;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.selection.Requests;
@@ -8,6 +7,7 @@ import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.console.ConsoleProgress;
 import dev.postage.report.console.Session;
+import dev.postage.report.cost.Compilation;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;

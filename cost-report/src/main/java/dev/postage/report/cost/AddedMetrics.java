@@ -1,9 +1,9 @@
 package dev.postage.report.cost;
 
-import dev.postage.report.runs.Items;
-import java.util.Collections;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Items;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -16,7 +16,8 @@ record AddedMetrics(List<String> labels, Counts steady, List<Counts> byRepeat, S
     /** A cost with one more metric, whose total is the same in every measurement. */
     static Cost constant(Cost cost, MetricId metric, Counts total) {
         List<Counts> byRepeat = Collections.nCopies(cost.stability().repeats().size(), total);
-        return new AddedMetrics(List.of(metric.label()), total, byRepeat, Spread.none(Items.removedFrom(total))).addedTo(cost);
+        return new AddedMetrics(List.of(metric.label()), total, byRepeat, Spread.none(Items.removedFrom(total)))
+                .addedTo(cost);
     }
 
     Cost addedTo(Cost cost) {

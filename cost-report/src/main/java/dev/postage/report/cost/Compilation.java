@@ -1,10 +1,11 @@
 package dev.postage.report.cost;
 
-import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.Items;
-import java.util.Set;
 import dev.postage.report.runs.CompiledCode;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Items;
+import dev.postage.report.runs.MethodKey;
+import java.util.Set;
+
 /** What is known about a program's compiled code. */
 public sealed interface Compilation {
     MetricId BYTES = new ExtraMetric(MetricType.COMPILED_BYTES, MetricType.COMPILED_BYTES.key());

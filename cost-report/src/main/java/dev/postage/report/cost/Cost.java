@@ -1,7 +1,7 @@
 package dev.postage.report.cost;
 
-import dev.postage.report.runs.CompiledCode;
 import dev.postage.report.cost.size.Scaling;
+import dev.postage.report.runs.CompiledCode;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.RunSet;
@@ -74,30 +74,40 @@ public record Cost(
 
     /** A copy that is known to leave out the bytecode of these JDK methods. */
     public Cost withUncountedCalls(List<String> calls) {
-        return diagnosed(
-                known -> new CostDiagnosis(calls, known.lines(), known.sizes(), known.peak(), known.messages(), known.compilation()));
+        return diagnosed(known -> new CostDiagnosis(
+                calls, known.lines(), known.sizes(), known.peak(), known.messages(), known.compilation()));
     }
 
     /** A copy with the cost by source line. */
     public Cost withLines(LineCosts byLine) {
         return diagnosed(known -> new CostDiagnosis(
-                known.uncountedCalls(), byLine, known.sizes().withLines(byLine), known.peak(), known.messages(), known.compilation()));
+                known.uncountedCalls(),
+                byLine,
+                known.sizes().withLines(byLine),
+                known.peak(),
+                known.messages(),
+                known.compilation()));
     }
 
     /** A copy with the cost at several sizes. */
     public Cost withSizes(SizeCosts bySize) {
-        return diagnosed(known ->
-                new CostDiagnosis(known.uncountedCalls(), known.lines(), bySize, known.peak(), known.messages(), known.compilation()));
+        return diagnosed(known -> new CostDiagnosis(
+                known.uncountedCalls(), known.lines(), bySize, known.peak(), known.messages(), known.compilation()));
     }
 
     Cost withMessages(Optional<SteadyMessages> messages) {
-        return diagnosed(known ->
-                new CostDiagnosis(known.uncountedCalls(), known.lines(), known.sizes(), known.peak(), messages, known.compilation()));
+        return diagnosed(known -> new CostDiagnosis(
+                known.uncountedCalls(), known.lines(), known.sizes(), known.peak(), messages, known.compilation()));
     }
 
     Cost with(Compilation compilation) {
         return diagnosed(known -> new CostDiagnosis(
-                known.uncountedCalls(), known.lines(), known.sizes(), known.peak(), known.messages(), Optional.of(compilation)));
+                known.uncountedCalls(),
+                known.lines(),
+                known.sizes(),
+                known.peak(),
+                known.messages(),
+                Optional.of(compilation)));
     }
 
     /** What the optimising compiler has made of its messages, if that is known. */
@@ -117,7 +127,12 @@ public record Cost(
     /** A copy with the peak memory, or with the reason why that is unknown. */
     public Cost withPeak(Peak peak) {
         Cost explained = diagnosed(known -> new CostDiagnosis(
-                known.uncountedCalls(), known.lines(), known.sizes(), Optional.of(peak), known.messages(), known.compilation()));
+                known.uncountedCalls(),
+                known.lines(),
+                known.sizes(),
+                Optional.of(peak),
+                known.messages(),
+                known.compilation()));
         if (peak.problem().isPresent()) {
             return explained;
         }

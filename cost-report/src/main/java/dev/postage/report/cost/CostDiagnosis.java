@@ -19,10 +19,11 @@ public record CostDiagnosis(
         LineCosts lines,
         SizeCosts sizes,
         Optional<Peak> peak,
-        Optional<SteadyMessages> messages, Optional<Compilation> compilation) {
+        Optional<SteadyMessages> messages,
+        Optional<Compilation> compilation) {
     /** Nothing further is known. */
-    public static final CostDiagnosis NONE =
-            new CostDiagnosis(List.of(), LineCosts.NONE, SizeCosts.NONE, Optional.empty(), Optional.empty(), Optional.empty());
+    public static final CostDiagnosis NONE = new CostDiagnosis(
+            List.of(), LineCosts.NONE, SizeCosts.NONE, Optional.empty(), Optional.empty(), Optional.empty());
 
     public CostDiagnosis {
         uncountedCalls = List.copyOf(uncountedCalls);

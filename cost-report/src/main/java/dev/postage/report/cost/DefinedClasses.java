@@ -3,8 +3,6 @@ package dev.postage.report.cost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
 import dev.postage.report.runs.NoiseThresholds;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 
 /** Derives the metric {@code classes} from the calls of the native methods that define a class. */

@@ -62,7 +62,7 @@ public enum LimitProfile {
      * limit.
      */
     MESSAGE("a single message, with the prefix max.", """
-            instructions             +25%+500
+            instructions             +15%+500
             objects                  +25%+20
             bytes                    +25%+1024
             sql.statements           +25%

@@ -46,7 +46,9 @@ public sealed interface MetricId permits Metric, ExtraMetric {
     /** The labels of those among these metrics that are only measured on request. */
     static List<String> requested(Collection<MetricId> metrics) {
         return metrics.stream()
-                .filter(metric -> metric.type().onRequest() || metric.type().isPeak() || metric.type() == MetricType.COMPILED_BYTES)
+                .filter(metric -> metric.type().onRequest()
+                        || metric.type().isPeak()
+                        || metric.type() == MetricType.COMPILED_BYTES)
                 .map(MetricId::label)
                 .toList();
     }

@@ -224,7 +224,7 @@ public enum MetricType {
     /** Whether baseline files keep its items, such as the text of each SQL statement. */
     public boolean hasStoredItems() {
         return this == SQL_STATEMENTS
- || this == UNCOMPILED_METHODS
+                || this == UNCOMPILED_METHODS
                 || this == LOCKS_SHARED
                 || this == LOCKS_READ
                 || this == LOCKS_INSTRUCTIONS

@@ -121,6 +121,7 @@ final class JsonMixIns {
             Map.entry(TestSuite.Check.class, TestCheckShape.class),
             Map.entry(Coverage.Kind.class, KebabCase.class),
             Map.entry(Waiver.class, KebabCase.class),
+            Map.entry(CompiledCode.Reason.class, KebabCase.class),
             Map.entry(Note.Topic.class, KebabCase.class),
             Map.entry(Unchecked.class, KebabCase.class),
             Map.entry(MethodGap.class, KebabCase.class),

@@ -1,15 +1,16 @@
 package dev.postage.report.launch;
 
+import dev.postage.report.code.classes.ClassFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.postage.report.code.classes.ClassFile;
-import java.io.InputStream;
-import java.util.jar.Manifest;
-import java.util.jar.JarOutputStream;
-import java.util.jar.JarEntry;
 import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+
 /** Writes the jar of a small agent, for a JVM that must not have Postage's own. */
 public final class ProbeJar {
     private ProbeJar() {}

@@ -16,7 +16,13 @@ import java.util.List;
  * @param lines when the cost is also measured by source line
  */
 public record RunSeries(
-        Deliveries lengths, boolean prove, int measurements, boolean confirmed, boolean retained, boolean compiled, LineRun lines) {
+        Deliveries lengths,
+        boolean prove,
+        int measurements,
+        boolean confirmed,
+        boolean retained,
+        boolean compiled,
+        LineRun lines) {
 
     public RunSeries {
         if (lengths.counts().size() < 2 || measurements < 1) {
@@ -72,7 +78,8 @@ public record RunSeries(
      */
     RunSeries at(List<Long> others, boolean oneJvm) {
         boolean marked = others.get(others.size() - 2).toString().matches("10+");
-        return new RunSeries(new Deliveries(others, oneJvm && marked), prove, measurements, confirmed, retained, compiled, lines);
+        return new RunSeries(
+                new Deliveries(others, oneJvm && marked), prove, measurements, confirmed, retained, compiled, lines);
     }
 
     /** The same series with another rule for measuring by source line. */

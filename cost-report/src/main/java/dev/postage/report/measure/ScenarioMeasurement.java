@@ -1,12 +1,10 @@
 package dev.postage.report.measure;
 
-import java.util.Set;
 import dev.postage.report.code.classes.MethodLengths;
-import dev.postage.report.cost.Compilation;
-import dev.postage.report.measure.compiled.CompiledMeasurement;
 import dev.postage.report.code.classpath.ClassFiles;
 import dev.postage.report.code.classpath.JdkClassDigest;
 import dev.postage.report.code.classpath.UncountedCalls;
+import dev.postage.report.cost.Compilation;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.MetricId;
@@ -19,6 +17,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.WorkloadReader;
+import dev.postage.report.measure.compiled.CompiledMeasurement;
 import dev.postage.report.measure.runner.RunObservations;
 import dev.postage.report.measure.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.Counts;
@@ -43,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
@@ -215,9 +215,14 @@ record ScenarioMeasurement(
     private Judged withCompiledCode(Judged counted) throws InterruptedException {
         String subject = "compiling " + planned.plan().name();
         Optional<Compilation> compilation = new CompiledMeasurement(
-                        runs.runner(), planned.plan(), counted, messages -> runs.listener().runBegins(subject, messages))
+                        runs.runner(),
+                        planned.plan(),
+                        counted,
+                        messages -> runs.listener().runBegins(subject, messages))
                 .result(request.series().compiled());
-        return compilation.map(known -> judge.apply(known.addedTo(counted.cost()), planned.limits())).orElse(counted);
+        return compilation
+                .map(known -> judge.apply(known.addedTo(counted.cost()), planned.limits()))
+                .orElse(counted);
     }
 
     /** What few of the messages leave behind. It takes one more JVM if anything suggests such a leak. */
@@ -268,8 +273,13 @@ record ScenarioMeasurement(
         Scenario scenario = planned.plan().isTest() ? planned.scenario().asTest() : planned.scenario();
         Cost cost = Cost.of(scenario, measurements, owners).explained(classes);
         List<String> uncounted = UncountedCalls.in(cost.methods().keySet(), classes);
-        Set<MethodKey> uncompiled = measurements.getFirst().fingerprint().flags().contains("-XX:-DontCompileHugeMethods")
- ? Set.of() : classes.longerThan(MethodLengths.LONGEST_COMPILED, cost.methods().keySet()).keySet();
+        Set<MethodKey> uncompiled =
+                measurements.getFirst().fingerprint().flags().contains("-XX:-DontCompileHugeMethods")
+                        ? Set.of()
+                        : classes.longerThan(
+                                        MethodLengths.LONGEST_COMPILED,
+                                        cost.methods().keySet())
+                                .keySet();
         return Compilation.withUncompiled(cost.withUncountedCalls(uncounted), uncompiled);
     }
 }

@@ -1,6 +1,5 @@
 package dev.postage.report.result;
 
-import dev.postage.report.cost.Compilation;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -10,6 +9,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.code.changes.CodeChange;
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Compilation;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.methods.MethodCost;
@@ -206,8 +206,9 @@ public record ChangedMethod(
 
     /** The same method, which has become too long to compile. That fails if tests run it; a scenario has its own limit. */
     public ChangedMethod asUncompiled() {
-        boolean tested = costs.stream().anyMatch(cost -> cost.after().calls() > 0
-                && (cost.in().equals(MethodWorkload.TESTS) || cost.in().equals(MethodWorkload.BACKGROUND)));
+        boolean tested = costs.stream()
+                .anyMatch(cost -> cost.after().calls() > 0
+                        && (cost.in().equals(MethodWorkload.TESTS) || cost.in().equals(MethodWorkload.BACKGROUND)));
         Doubling failure = new Doubling(Optional.of(Compilation.UNCOMPILED_METHODS), true, Optional.empty());
         return tested && !fails() ? new ChangedMethod(code, costs, failure, lines, advice, source) : this;
     }
@@ -244,8 +245,10 @@ public record ChangedMethod(
     @Override
     public Stream<Excess> excess() {
         if (becameUncompiled()) {
-            Limit none = Limit.defaultsFor(List.of(Compilation.UNCOMPILED_METHODS)).getFirst();
-            return Stream.of(new Excess(cause(), List.of(cause()), none.check(new Amount(0, 1), new Amount(1, 1)))).filter(_ -> fails());
+            Limit none =
+                    Limit.defaultsFor(List.of(Compilation.UNCOMPILED_METHODS)).getFirst();
+            return Stream.of(new Excess(cause(), List.of(cause()), none.check(new Amount(0, 1), new Amount(1, 1))))
+                    .filter(_ -> fails());
         }
         List<Excess> all = new ArrayList<>();
         for (Compared cost : costs) {

@@ -1,11 +1,11 @@
 package dev.postage.report.result;
 
-import java.util.List;
-import java.util.Optional;
-import dev.postage.report.verdict.Judged;
-import dev.postage.report.verdict.CompiledChange;
 import dev.postage.report.runs.CompiledCode.Refusal;
 import dev.postage.report.runs.CompiledCode.Survivor;
+import dev.postage.report.verdict.CompiledChange;
+import dev.postage.report.verdict.Judged;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * What is known about the compiled code besides its bytes.
@@ -21,10 +21,15 @@ public record CompiledDetails(
 
     static Optional<CompiledDetails> of(Judged judged) {
         Optional<CompiledChange> change = CompiledChange.of(judged);
-        return judged.cost().compiled().map(code -> new CompiledDetails(
-                change.filter(CompiledChange::escapes).isPresent(),
-                change.map(CompiledChange::newRefusals).orElse(List.of()),
-                change.stream().flatMap(each -> each.newSurvivors().stream()).limit(MAX_NEW_SURVIVORS).toList(),
-                code.survivors()));
+        return judged.cost()
+                .compiled()
+                .map(code -> new CompiledDetails(
+                        change.filter(CompiledChange::escapes).isPresent(),
+                        change.map(CompiledChange::newRefusals).orElse(List.of()),
+                        change.stream()
+                                .flatMap(each -> each.newSurvivors().stream())
+                                .limit(MAX_NEW_SURVIVORS)
+                                .toList(),
+                        code.survivors()));
     }
 }

@@ -51,7 +51,8 @@ public record MetricDetails(
         @OmittedIfEmpty List<Acceptance> acceptances,
         @OmittedIfEmpty List<JarChange> changedLibraries,
         Optional<PeakDetails> peak,
-        Optional<MessageDetails> singleMessages, Optional<CompiledDetails> compiledCode) {
+        Optional<MessageDetails> singleMessages,
+        Optional<CompiledDetails> compiledCode) {
 
     static MetricDetails of(Judged judged) {
         Figures figures = judged.cost().figures();
@@ -70,7 +71,8 @@ public record MetricDetails(
                 List.of(),
                 JarChanges.suspectsOfBreach(judged),
                 PeakDetails.of(judged.cost()),
-                MessageDetails.of(judged), CompiledDetails.of(judged));
+                MessageDetails.of(judged),
+                CompiledDetails.of(judged));
     }
 
     MetricDetails with(List<Acceptance> causes) {
@@ -89,7 +91,8 @@ public record MetricDetails(
                 causes,
                 changedLibraries,
                 peak,
-                singleMessages, compiledCode);
+                singleMessages,
+                compiledCode);
     }
 
     static List<MetricId> metrics(List<Verdict.Obstacle.UnmeasuredMetric> unmeasured) {

@@ -1,15 +1,16 @@
 package dev.postage.report.runs;
 
-import java.util.stream.Collectors;
-import java.util.List;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeSet;
-import java.util.TreeMap;
-import java.util.Map;
 import java.util.SortedSet;
-import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
 /**
  * What the optimising compiler has made of a program's messages.
  *
@@ -87,8 +88,10 @@ public record CompiledCode(long bytes, List<Refusal> refusals, Optional<List<Sur
 
         /** What a baseline with these conditions has stored; empty if its compiled code was not measured. */
         public static Optional<Stored> in(Fingerprint conditions) {
-            SortedSet<String> refusals = new TreeSet<>(words(conditions.find(REFUSALS).orElse("")));
-            Optional<SortedMap<String, Long>> survivors = conditions.find(SURVIVORS).map(Stored::amounts);
+            SortedSet<String> refusals =
+                    new TreeSet<>(words(conditions.find(REFUSALS).orElse("")));
+            Optional<SortedMap<String, Long>> survivors =
+                    conditions.find(SURVIVORS).map(Stored::amounts);
             return conditions.find(DIGEST).map(digest -> new Stored(digest, refusals, survivors));
         }
 
@@ -110,9 +113,11 @@ public record CompiledCode(long bytes, List<Refusal> refusals, Optional<List<Sur
         /** The conditions of a baseline that stores this too. */
         public Fingerprint addedTo(Fingerprint conditions) {
             Map<String, String> entries = new TreeMap<>(Map.of(DIGEST, digest, REFUSALS, String.join(" ", refusals)));
-            survivors.ifPresent(all -> entries.put(SURVIVORS, all.entrySet().stream()
-                    .map(each -> each.getKey() + ":" + each.getValue())
-                    .collect(Collectors.joining(" "))));
+            survivors.ifPresent(all -> entries.put(
+                    SURVIVORS,
+                    all.entrySet().stream()
+                            .map(each -> each.getKey() + ":" + each.getValue())
+                            .collect(Collectors.joining(" "))));
             return conditions.with(entries);
         }
     }
@@ -123,7 +128,11 @@ public record CompiledCode(long bytes, List<Refusal> refusals, Optional<List<Sur
      * @param longMethods the own methods that ran and are too long to be inlined
      */
     public static CompiledCode of(
-            long bytes, Set<Refusal> refusals, Optional<List<Survivor>> survivors, String digest, Set<MethodKey> longMethods) {
+            long bytes,
+            Set<Refusal> refusals,
+            Optional<List<Survivor>> survivors,
+            String digest,
+            Set<MethodKey> longMethods) {
         SortedSet<String> keys = new TreeSet<>();
         refusals.forEach(refusal -> keys.add(refusal.key()));
         longMethods.forEach(method -> keys.add(Refusal.tooLong(method).key()));

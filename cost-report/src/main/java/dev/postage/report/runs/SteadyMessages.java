@@ -25,7 +25,13 @@ import java.util.stream.IntStream;
  * @param place where that loop is, as in {@link MessageLog}
  */
 public record SteadyMessages(
-        MessageCounts lowest, MessageCounts highest, long warmUp, List<String> names, List<String> kinds, int loop, String place) {
+        MessageCounts lowest,
+        MessageCounts highest,
+        long warmUp,
+        List<String> names,
+        List<String> kinds,
+        int loop,
+        String place) {
     /** The kind of the messages that have none, and of those beyond the most frequent kinds. */
     public static final String OTHER = "other";
 
@@ -55,7 +61,13 @@ public record SteadyMessages(
                 .toList();
         boolean several = classes.stream().distinct().count() > 1;
         return new SteadyMessages(
-                counts, counts, warmUp, List.of(), several ? mostFrequent(classes) : List.of(), log.loop(), log.place());
+                counts,
+                counts,
+                warmUp,
+                List.of(),
+                several ? mostFrequent(classes) : List.of(),
+                log.loop(),
+                log.place());
     }
 
     /**
@@ -90,7 +102,9 @@ public record SteadyMessages(
                 highest.combine(other.highest, Math::max),
                 warmUp,
                 names,
-                kinds, loop, place);
+                kinds,
+                loop,
+                place);
     }
 
     public int size() {

@@ -62,7 +62,7 @@ public final class StoredMetadata {
         Markers markers = new Markers(
                 stored.take(SAVED_BY).isPresent(),
                 stored.take(EXPECT).isPresent(),
- stored.take(GATE).isPresent(),
+                stored.take(GATE).isPresent(),
                 stored.takeNumbers(TEST_SHARED, 3).map(each -> new Counts(each.get(0), each.get(1), each.get(2))));
         return new RunMetadata(new Fingerprint(stored.entries), observations, warnings, row, markers);
     }
@@ -110,7 +110,7 @@ public final class StoredMetadata {
         Markers markers = metadata.markers();
         stored.putIf(markers.converted(), SAVED_BY, "an earlier release");
         stored.putIf(markers.declaredToVary(), EXPECT, "varies");
- stored.putIf(markers.strict(), GATE, "strict");
+        stored.putIf(markers.strict(), GATE, "strict");
         markers.sharedTotals()
                 .ifPresent(
                         all -> entries.put(TEST_SHARED, all.instructions() + " " + all.blocks() + " " + all.bytes()));

@@ -1,39 +1,44 @@
 package dev.postage.report.verdict;
 
-import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.Measure;
-import dev.postage.report.runs.time.Work;
-import dev.postage.report.runs.TimeEstimate;
-import java.util.Map;
-import java.util.Comparator;
-import dev.postage.report.runs.PlatformChange;
-import dev.postage.report.cost.Cost;
-import java.util.Set;
+import dev.postage.report.baseline.Baseline;
 import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Compilation;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import dev.postage.report.baseline.Baseline;
-import java.math.BigDecimal;
-import java.util.List;
-import dev.postage.report.runs.CompiledCode;
-import java.util.ArrayList;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.runs.CompiledCode;
 import dev.postage.report.runs.CompiledCode.Refusal;
 import dev.postage.report.runs.CompiledCode.Stored;
 import dev.postage.report.runs.CompiledCode.Survivor;
+import dev.postage.report.runs.PlatformChange;
+import dev.postage.report.runs.TimeEstimate;
+import dev.postage.report.runs.time.Work;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** How the compiled code differs from the baseline's, and what follows for the default limits. */
 public final class CompiledChange {
     /** A baseline does not list it, and it only applies to a {@linkplain #isCliff cliff}. */
-    private static final Limit NO_GROWTH = Limit.of(List.of(new DefaultLimit(Compilation.BYTES, BigDecimal.ZERO, BigDecimal.ZERO))).getFirst();
+    private static final Limit NO_GROWTH = Limit.of(
+                    List.of(new DefaultLimit(Compilation.BYTES, BigDecimal.ZERO, BigDecimal.ZERO)))
+            .getFirst();
 
     private static final Set<Work> REMOVABLE =
             Set.of(Work.DIRECT_CALL, Work.VIRTUAL_CALL, Work.INTERFACE_CALL, Work.OBJECT, Work.ALLOCATED_BYTE);
 
     /** As much as the default limit on instructions allows. */
     private static final int FREE_PERCENT = 5;
+
+    /** The smallest object in every other message. Splitting a method moved a JSON parser by 5, as a rare path was compiled later. */
+    private static final int LEAST_ESCAPING_BYTES = 8;
 
     private final Recorded baseline;
     private final Stored saved;
@@ -61,12 +66,15 @@ public final class CompiledChange {
     /** The baseline's entry, if it has a figure that a new one could be compared with. */
     public static Optional<Recorded> savedFor(Judged judged) {
         boolean comparable = judged.verdict().obstacles().stream().allMatch(Verdict.Obstacle::ofAPart);
-        return judged.baseline().flatMap(Baseline::entry).filter(entry -> comparable && isComparable(entry, judged.cost()));
+        return judged.baseline()
+                .flatMap(Baseline::entry)
+                .filter(entry -> comparable && isComparable(entry, judged.cost()));
     }
 
     private static boolean isComparable(Recorded baseline, Cost cost) {
         return baseline.figures().metrics().contains(Compilation.BYTES)
-                && PlatformChange.between(baseline.fingerprint(), cost.runs().fingerprint()).isEmpty();
+                && PlatformChange.between(baseline.fingerprint(), cost.runs().fingerprint())
+                        .isEmpty();
     }
 
     /** Whether a limit is broken that unchanged compiled code would excuse. */
@@ -85,7 +93,9 @@ public final class CompiledChange {
         if (!baseline.isStrict() && now.bytes() == Compilation.BYTES.of(baseline.asSaved())) {
             all.replaceAll(this::waivedIfFree);
         }
-        boolean leftToUser = checks.stream().anyMatch(check -> check.metric().equals(Compilation.BYTES) && check.limit().needsBaseline());
+        boolean leftToUser = checks.stream()
+                .anyMatch(check -> check.metric().equals(Compilation.BYTES)
+                        && check.limit().needsBaseline());
         if (isCliff() && !leftToUser) {
             all.add(NO_GROWTH.check(baseline.figures().steady(Compilation.BYTES), cost.steady(Compilation.BYTES)));
         }
@@ -98,7 +108,9 @@ public final class CompiledChange {
         }
         boolean onWork = check.limit().measure().equals(Measure.steady(Metric.INSTRUCTIONS))
                 || check.limit().measure().equals(Measure.steady(MetricId.time()));
-        return onWork && check.breaksDefault() && newRefusals().isEmpty() && growsOnlyByCalls() ? Waiver.INLINED.applyTo(check) : check;
+        return onWork && check.breaksDefault() && newRefusals().isEmpty() && growsOnlyByCalls()
+                ? Waiver.INLINED.applyTo(check)
+                : check;
     }
 
     /**
@@ -135,16 +147,18 @@ public final class CompiledChange {
         return escapes() && !newRefusals().isEmpty();
     }
 
-    /** Whether the compiled code has grown by a byte per message more than the counted bytes explain. */
+    /** Whether the compiled code has grown by clearly more than the counted bytes explain. */
     public boolean escapes() {
         long compiled = now.bytes() - Compilation.BYTES.of(baseline.figures().steady());
         long counted = cost.figures().steady().bytes() - baseline.asSaved().bytes();
-        return compiled - Math.max(0, counted) >= cost.figures().messages();
+        return compiled - Math.max(0, counted)
+                >= LEAST_ESCAPING_BYTES * cost.figures().messages();
     }
 
     /** The refusals that the baseline lacks. A new method was never inlined, so it only counts if objects escape. */
     public List<Refusal> newRefusals() {
-        Set<String> known = baseline.methods().keySet().stream().map(Refusal::nameOf).collect(Collectors.toSet());
+        Set<String> known =
+                baseline.methods().keySet().stream().map(Refusal::nameOf).collect(Collectors.toSet());
         return now.refusals().stream()
                 .filter(refusal -> !saved.refusals().contains(refusal.key()))
                 .filter(refusal -> escapes() || known.contains(refusal.method()))

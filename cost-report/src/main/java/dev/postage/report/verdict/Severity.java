@@ -39,7 +39,7 @@ public final class Severity {
             MetricType.WAIT_MICROS,
             MetricType.WAITS,
             MetricType.FILE_SYNCS,
- MetricType.UNCOMPILED_METHODS,
+            MetricType.UNCOMPILED_METHODS,
             // only counted because the user cares about them
             MetricType.CALLS);
 

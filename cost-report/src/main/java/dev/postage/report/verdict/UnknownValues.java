@@ -70,8 +70,8 @@ final class UnknownValues {
         if (change.mayBeOtherSystem() || !now.figures().metrics().contains(measure.id())) {
             return false;
         }
-        // other threads are often busy, which only matters if an edit may have moved work there
-        if (measure.id().type().isBackground() && !isEdited()) {
+        // busy threads and long methods are common, and only matter if an edit may have caused them
+        if ((measure.id().type().isBackground() || measure.id().type().isAboutTheJit()) && !isEdited()) {
             return false;
         }
         Amount zero = new Amount(0, now.figures().messages());

@@ -124,7 +124,8 @@ record VerdictChoice(
     /** Locks, native calls and the like follow the threads' timing too closely, unless the cost is exact. */
     private boolean provesImprovement(MetricId lower) {
         // one global lock in place of several is fewer, but no better
-        if (lower.type().isBackground() || lower.type() == MetricType.COMPILED_BYTES
+        if (lower.type().isBackground()
+                || lower.type() == MetricType.COMPILED_BYTES
                 || lower.type() == MetricType.LOCKS_SHARED
                 || lower.type() == MetricType.LOCKS_READ) {
             return false;

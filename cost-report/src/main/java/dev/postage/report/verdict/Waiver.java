@@ -28,8 +28,10 @@ public enum Waiver {
     ERRATIC("The default limit on {} is waived, because the benchmark's counts varied by over 5 % in the baseline."),
     CHANCE("The default limit on {} is waived, because it is exceeded by less than the count varies."),
     TIMERS("The default limit is waived, because timers can explain the growth."),
-    REMOVED_BY_JIT("The default limits on objects and bytes are waived, because the JIT removes the new objects: compiled.bytes is unchanged."),
-    INLINED("The default limit on instructions or time is waived, because the growth is in calls that the JIT inlines and in objects that it removes."),
+    REMOVED_BY_JIT(
+            "The default limits on objects and bytes are waived, because the JIT removes the new objects: compiled.bytes is unchanged."),
+    INLINED(
+            "The default limit on instructions or time is waived, because the growth is in calls that the JIT inlines and in objects that it removes."),
     BETTER_COMPLEXITY("A little more cost at these sizes is accepted, because {}."),
     /** A reason in stored JSON that no rule gives any more.  */
     RETIRED("{}");

@@ -4,7 +4,6 @@ import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.console.Console;
-import dev.postage.report.cost.Cause;
 import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.waste.WasteRule;
@@ -87,7 +86,7 @@ final class ReferenceTablesTest {
             --lines: Whether to measure [source lines](reports.md#source-lines).
             --load: Measure a [service](../services.md) under this load.
             --markdown: Write the result as Markdown.
-            --metric: Also measure `peak.bytes` or `calls(...)`. Another [metric](metrics.md) ranks the source lines.
+            --metric: Also measure `peak.bytes`, `compiled.bytes` or `calls(...)`. Another [metric](metrics.md) ranks the source lines.
             flame --metric: The metric to draw. Default: `instructions`.
             read --metric: The metric to draw. Default: `instructions`.
             init --metric: Also measure this metric.
@@ -106,8 +105,8 @@ final class ReferenceTablesTest {
             --shard: Compare one [shard](compare.md#shards).
             --sizes: Measure at these [sizes](../sizes.md).
             --strict: Use the [strict gate](rules.md).
-            check --strict: Fail on one more object.
-            count --strict: Fail on one more object.
+            check --strict: Fail on one more object, even if the JIT removes it.
+            count --strict: Fail on one more object, even if the JIT removes it.
             init --strict: Also write fixed limits, and fail on one more object.
             --tests: Measure only the project's tests.
             --timed: Also [time](benchmarks.md) the program.
@@ -287,16 +286,6 @@ final class ReferenceTablesTest {
                                         .map(growth -> "`" + metric.syntax() + "<=" + growth + "`")
                                         .stream())
                         .collect(Collectors.joining(", "));
-    }
-
-    @Test
-    void givesAdviceForEveryCauseOfVariation() throws IOException {
-        assertHas(
-                "exactness.md",
-                header("cause", "what to do")
-                        + Stream.of(Cause.values())
-                                .map(cause -> row(cause.label(), cause.remedy()))
-                                .collect(Collectors.joining()));
     }
 
     private static String header(String... titles) {

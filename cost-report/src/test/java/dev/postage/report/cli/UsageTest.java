@@ -257,8 +257,11 @@ final class UsageTest {
             TestConsole console = console();
             assertThat(console.execute(command, "--help")).isZero();
             for (MetricType metric : MetricType.values()) {
-                boolean inSuites =
-                        !metric.isTime() && !metric.isMeasured() && !metric.isBackground() && !metric.isPeak();
+                boolean inSuites = !metric.isTime()
+                        && !metric.isMeasured()
+                        && !metric.isBackground()
+                        && !metric.isPeak()
+                        && !metric.isAboutTheJit();
                 if (inSuites || !command.equals("read")) {
                     assertThat(console.out()).as(command).contains(" " + metric.syntax());
                 }

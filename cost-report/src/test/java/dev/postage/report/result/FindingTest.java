@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.code.changes.CodeChange;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.waste.ItemWaste;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.DocumentException;
@@ -71,6 +72,25 @@ final class FindingTest {
         assertThat(accepting(report, "shop.Cart#other " + open.suggested()).outcome())
                 .isEqualTo(ExitCode.LIMIT_BREACHED);
         assertThat(accepting(report, CAUSE + " +10%").outcome()).isEqualTo(ExitCode.LIMIT_BREACHED);
+    }
+
+    @Test
+    void aMethodThatIsTooLongFailsOnlyIfTestsRunIt() throws DocumentException {
+        Result report = merged(comparison(newMethod(3).asUncompiled()), comparison());
+
+        assertThat(TerminalReport.render(report, false)).contains("Cart.total", "too long to be compiled");
+        assertThat(report.outcome()).isEqualTo(ExitCode.LIMIT_BREACHED);
+        String ceiling = accepting(report).acceptances().getFirst().suggested();
+        assertThat(accepting(report, CAUSE + " " + ceiling).outcome()).isEqualTo(ExitCode.WITHIN_LIMITS);
+        assertThat(newMethod(0).asUncompiled().fails()).isFalse();
+    }
+
+    private static ChangedMethod newMethod(long calls) {
+        ChangedMethod.Totals totals = new ChangedMethod.Totals(calls, 100 * calls, 0, 0, 0, 0);
+        ChangedMethod.Compared cost = new ChangedMethod.Compared(
+                MethodWorkload.TESTS, Optional.empty(), totals, false, Optional.empty(), false, false);
+        ChangedMethod.Doubling none = new ChangedMethod.Doubling(Optional.empty(), false, Optional.empty());
+        return new ChangedMethod(CODE, List.of(cost), none, List.of(), List.of(), Optional.empty());
     }
 
     @ParameterizedTest

@@ -47,7 +47,17 @@ public final class SampleMessages {
         List<String> kinds = IntStream.range(0, 1000)
                 .mapToObj(message -> message % 100 == 0 ? "refund" : "order")
                 .toList();
-        SteadyMessages messages = SteadyMessages.of(new MessageLog(kinds, Map.of("instructions", each, MessageLog.FIRST_USES, IntStream.range(0, 1000).mapToLong(firstUses).toArray()), -1, ""), 1000);
+        SteadyMessages messages = SteadyMessages.of(
+                new MessageLog(
+                        kinds,
+                        Map.of(
+                                "instructions",
+                                each,
+                                MessageLog.FIRST_USES,
+                                IntStream.range(0, 1000).mapToLong(firstUses).toArray()),
+                        -1,
+                        ""),
+                1000);
         long[] mean = Samples.counts(LongStream.of(each).sum() / 1000, 3, 96);
         SampleProgram program = new SampleProgram().method("shop.Till", "add", "()V", Samples.counts(120, 2, 64), mean);
         List<Run> runs = new ArrayList<>(Samples.runs(program).runs());

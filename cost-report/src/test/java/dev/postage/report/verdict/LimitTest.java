@@ -54,7 +54,7 @@ final class LimitTest {
                 "block<=160 | 1 | unknown metric 'block': use objects",
                 "socket_write<=1 | 1 | unknown metric 'socket_write': use socket.writes;",
                 "cold.sql<=1 | 1 | unknown metric 'sql': use one of sql.statements, sql.rows, sql.commits, sql.micros,",
-                "speed<=1 | 1 | use one of instructions, objects, bytes, time, bytes.direct, retained.*, peak.bytes, socket.*, file.*, sql.*, http.calls, waits,",
+                "speed<=1 | 1 | use one of instructions, objects, bytes, time, bytes.direct, retained.*, peak.bytes, compiled.bytes, uncompiled.methods, socket.*, file.*, sql.*, http.calls, waits,",
                 "cold.retained.bytes<=1 | 1 | retained.bytes is only measured per message",
                 "<=160 | 1 | unknown metric ''",
                 "blocks<= | 9 | invalid value '': use a number",

@@ -122,6 +122,8 @@ class MatchingWindowTest {
                         cost.diagnosis().uncountedCalls(),
                         cost.lines(),
                         cost.diagnosis().sizes(),
-                        Optional.empty(), Optional.empty(), Optional.empty()));
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
     }
 }

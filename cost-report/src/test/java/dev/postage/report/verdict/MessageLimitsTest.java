@@ -1,16 +1,16 @@
 package dev.postage.report.verdict;
 
-import dev.postage.report.cost.Cost;
-import java.util.Optional;
-import dev.postage.report.sample.SampleMessages;
 import static dev.postage.report.sample.SampleMessages.baseline;
 import static dev.postage.report.sample.SampleMessages.broken;
 import static dev.postage.report.sample.SampleMessages.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.sample.SampleMessages;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.Test;
 
@@ -26,10 +26,10 @@ final class MessageLimitsTest {
     }
 
     @Test
-    void aMessageMayGrowByAQuarter() throws Exception {
-        assertThat(broken(judge(baseline(_ -> 0), message -> message == 7 ? 2_500 : 0)))
+    void aMessageMayGrowByFifteenPerCent() throws Exception {
+        assertThat(broken(judge(baseline(_ -> 0), message -> message == 7 ? 1_500 : 0)))
                 .isEmpty();
-        assertThat(broken(judge(baseline(_ -> 0), message -> message == 7 ? 2_501 : 0)))
+        assertThat(broken(judge(baseline(_ -> 0), message -> message == 7 ? 1_501 : 0)))
                 .containsExactly("max.instructions");
     }
 
@@ -53,7 +53,8 @@ final class MessageLimitsTest {
     void loadingAClassIsOneTimeWorkUnlessManyMessagesDoIt() throws Exception {
         Judge judge = new Judge(Optional.of(baseline(_ -> 0)), List.of());
         for (int messages : List.of(9, 10)) {
-            Cost cost = SampleMessages.cost(message -> message < messages ? 9_000 : 0, message -> message < messages ? 1 : 0);
+            Cost cost = SampleMessages.cost(
+                    message -> message < messages ? 9_000 : 0, message -> message < messages ? 1 : 0);
             assertThat(broken(judge.judge(cost, List.of()))).hasSize(messages == 10 ? 1 : 0);
         }
     }

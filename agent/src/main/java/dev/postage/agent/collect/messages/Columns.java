@@ -1,7 +1,7 @@
 package dev.postage.agent.collect.messages;
 
-import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.collect.classes.TypeSizes;
 import dev.postage.agent.counts.MessageLog;
 import dev.postage.agent.sites.SiteRegistry;
@@ -129,6 +129,6 @@ final class Columns {
         siteClasses[sites] = number;
         siteTypes[sites] = type;
         sums = widened(sums, firstSite + sites + 1);
- return firstSite + sites++;
+        return firstSite + sites++;
     }
 }

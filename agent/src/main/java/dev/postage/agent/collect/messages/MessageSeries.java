@@ -30,7 +30,7 @@ final class MessageSeries {
 
     /** Begins the first of at most this many messages. */
     MessageSeries(int loop, String place, long[] reading, int most) {
- this.place = place;
+        this.place = place;
         this.loop = loop;
         this.previous = Columns.widened(new long[0], reading.length);
         this.ends = new int[most];

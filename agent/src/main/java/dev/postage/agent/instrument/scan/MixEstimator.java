@@ -102,7 +102,8 @@ final class MixEstimator {
             }
             long weight = kinds[i] == COLD ? 0 : 1L << (LOOP_SHIFT * depth);
             total += weight;
-            // a volatile write costs as much as a hundred other instructions, so one that may be skipped must not be guessed at
+            // a volatile write costs as much as a hundred other instructions, so one that may be skipped must not be
+            // guessed at
             if (kinds[i] == FENCE && !facts.singlePath() && (depth == 0 || mayBeSkipped(i))) {
                 weights[FIELD] += weight;
             } else if (kinds[i] >= 0) {

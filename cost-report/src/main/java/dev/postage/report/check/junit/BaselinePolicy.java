@@ -143,7 +143,8 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
     void saveSharedTotals(Cost alone, Cost shared, Meter meter) throws IOException {
         Recorded saved = Recorded.of(alone);
         Optional<Counts> totals = Optional.of(shared.figures().steady().retaining(List.of()));
-        RunMetadata.Markers markers = new RunMetadata.Markers(/* converted= */ false, saved.declaredToVary(), saved.isStrict(), totals);
+        RunMetadata.Markers markers =
+                new RunMetadata.Markers(/* converted= */ false, saved.declaredToVary(), saved.isStrict(), totals);
         var _ = write(saved.with(saved.metadata().with(markers)), Optional.empty(), meter);
     }
 

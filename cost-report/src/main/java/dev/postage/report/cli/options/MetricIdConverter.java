@@ -19,12 +19,16 @@ public final class MetricIdConverter implements ITypeConverter<MetricId>, Iterab
         return MetricId.parse(text).orElseThrow(() -> new TypeConversionException(MetricId.unknown(text)));
     }
 
-    /** Lists the metrics without the estimates. */
+    /** Lists the metrics that a suite has. */
     public static final class Counted implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
             return Stream.of(MetricType.values())
-                    .filter(type -> !type.isTime() && !type.isMeasured() && !type.isBackground() && !type.isPeak() && !type.isAboutTheJit())
+                    .filter(type -> !type.isTime()
+                            && !type.isMeasured()
+                            && !type.isBackground()
+                            && !type.isPeak()
+                            && !type.isAboutTheJit())
                     .map(MetricType::syntax)
                     .iterator();
         }

@@ -53,7 +53,7 @@ public final class ReportOptions {
             paramLabel = "METRIC",
             converter = MetricIdConverter.class,
             description =
-                    "Also measure peak.bytes or calls(package.Class#method), without setting a limit; can be repeated. Any other metric is always counted, and ranks the source lines.")
+                    "Also measure peak.bytes, compiled.bytes or calls(package.Class#method), without setting a limit; can be repeated. Any other metric is always counted, and ranks the source lines.")
     private List<MetricId> metrics = new ArrayList<>();
 
     @Mixin
@@ -75,7 +75,8 @@ public final class ReportOptions {
     @Option(
             names = "--strict",
             negatable = true,
- description = "Fail on one more object, instead of 2 %% more. A baseline stays strict until it is saved with --no-strict.")
+            description =
+                    "Fail on one more object, instead of 2 %% more. A baseline stays strict until it is saved with --no-strict.")
     private Optional<Boolean> strict = Optional.empty();
 
     @Option(
@@ -193,7 +194,8 @@ public final class ReportOptions {
             throw new UsageException("--save-baseline accepts all growth, and --accept only what fails. Leave one out");
         }
         if (strict.equals(Optional.of(false)) && saved.isEmpty()) {
-            throw new UsageException("--no-strict changes the limits that a baseline stores, so it needs --save-baseline");
+            throw new UsageException(
+                    "--no-strict changes the limits that a baseline stores, so it needs --save-baseline");
         }
         Optional<String> chosen = baseline.choose(usable, session.console());
         if (accept && chosen.isEmpty()) {

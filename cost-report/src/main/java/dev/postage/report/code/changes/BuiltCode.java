@@ -1,14 +1,14 @@
 package dev.postage.report.code.changes;
 
-import dev.postage.report.runs.MethodKey;
-import dev.postage.report.code.classes.MethodLengths;
-import java.util.HashSet;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.code.classes.MethodCode;
+import dev.postage.report.code.classes.MethodLengths;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,11 +42,17 @@ public record BuiltCode(Map<String, Map<String, List<Method>>> modules) {
         Map<String, List<Method>> all = new TreeMap<>();
         for (CompiledClass type : classes) {
             List<Method> methods = all.computeIfAbsent(SourceNames.stable(type.name()), _ -> new ArrayList<>());
-            Set<MethodKey> uncompiled = MethodLengths.above(MethodLengths.LONGEST_COMPILED, type.file()).keySet();
+            Set<MethodKey> uncompiled = MethodLengths.above(MethodLengths.LONGEST_COMPILED, type.file())
+                    .keySet();
             for (MethodCode method : type.methods()) {
                 String name = SourceNames.stable(method.key().name());
                 String lines = String.join("", method.lineTokens());
-                methods.add(new Method(name, method.digest(), lines, String.join("", method.calls()), uncompiled.contains(method.key())));
+                methods.add(new Method(
+                        name,
+                        method.digest(),
+                        lines,
+                        String.join("", method.calls()),
+                        uncompiled.contains(method.key())));
             }
         }
         all.replaceAll((_, methods) -> methods.stream()
@@ -75,15 +81,17 @@ public record BuiltCode(Map<String, Map<String, List<Method>>> modules) {
         }
         return new Edits(
                 new SavedCode(Collections.emptySortedMap(), new Inventory(all, true, MainResources.UNKNOWN)),
-                ProjectCode.ofBuild(List.copyOf(compiled.values())), uncompiled());
+                ProjectCode.ofBuild(List.copyOf(compiled.values())),
+                uncompiled());
     }
 
     /** The methods that are too long to compile, by stable keys without a descriptor. */
     private Set<MethodKey> uncompiled() {
         Set<MethodKey> found = new HashSet<>();
-        modules.values().forEach(classes -> classes.forEach((name, methods) -> methods.stream()
-                .filter(Method::uncompiled)
-                .forEach(method -> found.add(new MethodKey(name, method.name(), "")))));
+        modules.values()
+                .forEach(classes -> classes.forEach((name, methods) -> methods.stream()
+                        .filter(Method::uncompiled)
+                        .forEach(method -> found.add(new MethodKey(name, method.name(), "")))));
         return found;
     }
 

@@ -1,11 +1,11 @@
 package dev.postage.report.code.changes;
 
-import dev.postage.report.code.classes.MethodLengths;
 import dev.postage.agent.library.LambdaOwners;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.code.classes.GeneratedMethods;
 import dev.postage.report.code.classes.MethodCode;
 import dev.postage.report.code.classes.MethodDigester;
+import dev.postage.report.code.classes.MethodLengths;
 import dev.postage.report.code.classes.ValueFlow;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
@@ -202,7 +202,8 @@ public final class Edits {
                 type.parse().methods.stream().collect(Collectors.groupingBy(node -> owners.of(node.name, node.desc)));
         Map<String, List<MethodCode>> parts =
                 type.methods().stream().collect(Collectors.groupingBy(each -> ownerOf.apply(each.key())));
-        Set<MethodKey> uncompiled = MethodLengths.above(MethodLengths.LONGEST_COMPILED, type.file()).keySet();
+        Set<MethodKey> uncompiled =
+                MethodLengths.above(MethodLengths.LONGEST_COMPILED, type.file()).keySet();
         for (CodeChange change : inClass) {
             if (change.key().name().equals(STATIC_INITIALISER)) {
                 // it is compared as startup, so only its lambdas have costs of their own
@@ -233,7 +234,9 @@ public final class Edits {
                     .filter(each -> ownerOf.apply(each.key()).equals(owner))
                     .allMatch(each -> onlyInserts(type, each, changed));
             MethodKey stable = SourceNames.stable(key);
-            if (uncompiled.contains(change.key()) && !uncompiledBefore.contains(SourceNames.stable(change.key()).qualifiedName())) {
+            if (uncompiled.contains(change.key())
+                    && !uncompiledBefore.contains(
+                            SourceNames.stable(change.key()).qualifiedName())) {
                 newlyUncompiled.add(stable);
             }
             editedIn.computeIfAbsent(stable, _ -> new HashSet<>()).add(type.name());

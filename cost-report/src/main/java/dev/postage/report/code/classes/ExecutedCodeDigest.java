@@ -5,9 +5,9 @@ import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeSet;
-import java.util.TreeMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.FieldVisitor;
@@ -35,7 +35,9 @@ public final class ExecutedCodeDigest extends ClassVisitor {
             file.read(reader -> reader.accept(visitor, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES));
             visitor.fields.forEach(digest::name);
             InlinedLines noLines = new InlinedLines("", "", "");
-            visitor.methods.values().forEach(method -> digest.text(method.result(noLines, false).digest()));
+            visitor.methods
+                    .values()
+                    .forEach(method -> digest.text(method.result(noLines, false).digest()));
         }
         return digest;
     }

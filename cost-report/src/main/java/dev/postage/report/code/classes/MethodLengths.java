@@ -1,9 +1,9 @@
 package dev.postage.report.code.classes;
 
 import dev.postage.report.runs.MethodKey;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.Map;
 import org.objectweb.asm.ClassReader;
 
 /** Reads how long methods are, which decides what HotSpot compiles and inlines. ASM's visitors do not tell. */

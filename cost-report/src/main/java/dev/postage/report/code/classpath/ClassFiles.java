@@ -1,8 +1,7 @@
 package dev.postage.report.code.classpath;
 
-import java.util.SortedMap;
-import dev.postage.report.code.classes.MethodLengths;
 import dev.postage.report.code.classes.ClassFile;
+import dev.postage.report.code.classes.MethodLengths;
 import dev.postage.report.runs.MethodKey;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;

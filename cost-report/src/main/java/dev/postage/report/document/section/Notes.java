@@ -1,6 +1,5 @@
 package dev.postage.report.document.section;
 
-import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.comparison.UpgradeSections;
@@ -12,6 +11,7 @@ import dev.postage.report.document.section.suite.SuiteWarnings;
 import dev.postage.report.document.section.table.ServiceRows;
 import dev.postage.report.document.text.BaselineNotes;
 import dev.postage.report.document.text.ClockNotes;
+import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.document.text.ExactnessFormatter;
 import dev.postage.report.document.text.LimitFormatter;
 import dev.postage.report.document.text.PlatformNotes;
@@ -47,7 +47,8 @@ final class Notes {
                 .items(Tone.WARNING, UncheckedLimits.notes(report))
                 .items(Tone.WARNING, ofEach(report, SpreadFormatter::unknown))
                 .items(Tone.WARNING, ofEach(report, MessageSections::gap))
-                .items(Tone.WARNING, UncountedMetrics.notes(report)).items(Tone.WARNING, CompiledNotes.notices(report))
+                .items(Tone.WARNING, UncountedMetrics.notes(report))
+                .items(Tone.WARNING, CompiledNotes.notices(report))
                 .items(Tone.WARNING, ThreadNotes.notes(report))
                 .items(Tone.WARNING, ofEach(report, measured -> ServiceNotes.of(report, measured)))
                 .items(Tone.WARNING, ThreadNotes.pendingTasks(report))

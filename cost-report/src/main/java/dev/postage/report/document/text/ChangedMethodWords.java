@@ -107,8 +107,8 @@ public record ChangedMethodWords(ChangedMethod method) {
     /** What follows its name if it has doubled, starting with a space. */
     public Optional<String> doubling() {
         if (method.becameUncompiled()) {
- return Optional.of(" is now too long to be compiled. " + CompiledNotes.UNCOMPILED);
-}
+            return Optional.of(" is now too long to be compiled. " + CompiledNotes.UNCOMPILED);
+        }
         if (method.takesNewLock()) {
             return Optional.of(
                     " now takes a shared lock on each call, so threads that call it may wait for each other.");

@@ -1,26 +1,27 @@
 package dev.postage.report.document.text;
 
-import java.util.Collections;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.code.classes.MethodLengths;
-import dev.postage.report.cost.Compilation;
-import dev.postage.report.runs.Counts;
 import dev.postage.report.cost.Amount;
-import java.util.Optional;
+import dev.postage.report.cost.Compilation;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.result.MetricDetails;
-import java.util.List;
-import dev.postage.report.result.Result;
-import dev.postage.report.result.Measured;
-import java.util.ArrayList;
 import dev.postage.report.result.CompiledDetails;
+import dev.postage.report.result.Measured;
+import dev.postage.report.result.MetricDetails;
+import dev.postage.report.result.Result;
 import dev.postage.report.runs.CompiledCode.Refusal;
 import dev.postage.report.runs.CompiledCode.Survivor;
+import dev.postage.report.runs.Counts;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
 /** Sentences about what the optimising compiler makes of the messages. */
 public final class CompiledNotes {
-    static final String UNCOMPILED = "HotSpot never compiles a method of over " + Numbers.whole(MethodLengths.LONGEST_COMPILED)
-            + " bytes, and its interpreter is often ten times slower. Move the rare branches into other methods.";
+    static final String UNCOMPILED =
+            "HotSpot never compiles a method of over " + Numbers.whole(MethodLengths.LONGEST_COMPILED)
+                    + " bytes, and its interpreter is often ten times slower. Move the rare branches into other methods.";
 
     private static final int MAX_NAMED = 2;
 
@@ -34,7 +35,10 @@ public final class CompiledNotes {
             sentences.add(UNCOMPILED);
         }
         if (broken.contains(Compilation.BYTES)) {
-            measured.metricDetails().compiledCode().flatMap(CompiledNotes::causeAndEffect).ifPresent(sentences::add);
+            measured.metricDetails()
+                    .compiledCode()
+                    .flatMap(CompiledNotes::causeAndEffect)
+                    .ifPresent(sentences::add);
         }
         return sentences;
     }
@@ -48,8 +52,8 @@ public final class CompiledNotes {
                 .toList();
         return grown.isEmpty()
                 ? Optional.empty()
-                : Optional.of(PlainText.abridged(grown, ", ", MAX_NAMED, "method") + (grown.size() == 1 ? " is" : " are")
-                        + " now too long to be compiled");
+                : Optional.of(PlainText.abridged(grown, ", ", MAX_NAMED, "method")
+                        + (grown.size() == 1 ? " is" : " are") + " now too long to be compiled");
     }
 
     /** A change of the compiled code that breaks no limit, and a figure that is missing. */
@@ -61,7 +65,8 @@ public final class CompiledNotes {
         MetricDetails details = measured.metricDetails();
         String missing = details.uncounted().get(Compilation.BYTES.label());
         if (missing != null) {
-            return Optional.of("Compiled code was not measured, so the counts decide alone: " + PlainText.withFullStop(missing));
+            return Optional.of(
+                    "Compiled code was not measured, so the counts decide alone: " + PlainText.withFullStop(missing));
         }
         // a failure on allocation says for each line what remains
         List<MetricId> allocation = List.of(Metric.BLOCKS, Metric.BYTES, Compilation.BYTES);
@@ -73,9 +78,12 @@ public final class CompiledNotes {
             return cause(compiled).map(clause -> clause + ", which may cost time that the counts do not show.");
         }
         return MetricFormatter.before(measured, Compilation.BYTES)
-                .map(before -> "After compilation, each message allocates " + Numbers.brief(measured.steady().of(Compilation.BYTES))
+                .map(before -> "After compilation, each message allocates "
+                        + Numbers.brief(measured.steady().of(Compilation.BYTES))
                         + " bytes instead of " + Numbers.brief(before) + ", which the counts do not explain."
-                        + causeAndEffect(compiled).map(sentence -> " " + sentence).orElse(""));
+                        + causeAndEffect(compiled)
+                                .map(sentence -> " " + sentence)
+                                .orElse(""));
     }
 
     private static Optional<String> causeAndEffect(CompiledDetails compiled) {
@@ -88,24 +96,29 @@ public final class CompiledNotes {
     }
 
     private static Optional<String> cause(CompiledDetails compiled) {
-        List<String> clauses = compiled.newRefusals().stream().map(CompiledNotes::clause).toList();
+        List<String> clauses =
+                compiled.newRefusals().stream().map(CompiledNotes::clause).toList();
         return clauses.isEmpty() ? Optional.empty() : Optional.of(PlainText.abridged(clauses, "; ", MAX_NAMED, "call"));
     }
 
     private static String clause(Refusal refusal) {
         String method = shortName(refusal.method());
         return switch (refusal.reason()) {
-            case TOO_LONG -> method + " has grown past " + MethodLengths.LONGEST_INLINED + " bytes and is no longer inlined";
+            case TOO_LONG ->
+                method + " has grown past " + MethodLengths.LONGEST_INLINED + " bytes and is no longer inlined";
             case MEGAMORPHIC ->
-                method + " calls " + shortName(refusal.callee()) + " on more than two types of receiver, and that call is not inlined";
-            case NOT_CONSTANT -> method + " uses a handle that is not in a static final field, and that call is not inlined";
+                method + " calls " + shortName(refusal.callee())
+                        + " on more than two types of receiver, and that call is not inlined";
+            case NOT_CONSTANT ->
+                method + " uses a handle that is not in a static final field, and that call is not inlined";
         };
     }
 
     private static String effect(Survivor survivor) {
         String type = survivor.type().replaceFirst("^.*[.$](?=\\p{Lu})", "");
         String method = shortName(survivor.className() + "#" + survivor.method());
-        return "the " + type + " of " + (survivor.line() == 0 ? "" : "line " + survivor.line() + " in ") + method + " is now allocated";
+        return "the " + type + " of " + (survivor.line() == 0 ? "" : "line " + survivor.line() + " in ") + method
+                + " is now allocated";
     }
 
     private static String shortName(String method) {
@@ -114,7 +127,8 @@ public final class CompiledNotes {
 
     /** What the compiler leaves of a line's allocations, as a clause; empty if it has none, or if that is unknown. */
     public static Optional<String> ofLine(Measured measured, String className, int line, Counts counted) {
-        Optional<List<Survivor>> survivors = measured.metricDetails().compiledCode().flatMap(CompiledDetails::survivors);
+        Optional<List<Survivor>> survivors =
+                measured.metricDetails().compiledCode().flatMap(CompiledDetails::survivors);
         if (survivors.isEmpty() || counted.bytes() <= 0 || line == 0) {
             return Optional.empty();
         }
@@ -122,8 +136,10 @@ public final class CompiledNotes {
                 .filter(survivor -> survivor.className().equals(className) && survivor.line() == line)
                 .mapToLong(Survivor::bytes)
                 .sum();
-        return Optional.of(bytes == 0
-                ? "the JIT removes what this line allocates"
-                : "this line allocates " + Numbers.brief(new Amount(bytes, measured.messages())) + " bytes after compilation");
+        return Optional.of(
+                bytes == 0
+                        ? "the JIT removes what this line allocates"
+                        : "this line allocates " + Numbers.brief(new Amount(bytes, measured.messages()))
+                                + " bytes after compilation");
     }
 }

@@ -1,10 +1,10 @@
 package dev.postage.report.document.text;
 
-import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.MessageDetails;
@@ -149,7 +149,7 @@ public final class Headline {
             case BYTES -> "allocates " + value;
             case BYTES_DIRECT -> "allocates " + value + " off the heap";
             case COMPILED_BYTES -> "really allocates " + value;
- case UNCOMPILED_METHODS -> "runs " + counted;
+            case UNCOMPILED_METHODS -> "runs " + counted;
             case PEAK_BYTES -> "keeps up to " + value + " alive";
             case RETAINED_OBJECTS -> "retains " + MetricWords.counted(value, "objects");
             case RETAINED_BYTES -> "retains " + value;

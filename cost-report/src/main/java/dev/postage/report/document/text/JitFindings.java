@@ -1,13 +1,11 @@
 package dev.postage.report.document.text;
 
-import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.Timing;
 import dev.postage.report.result.Timing.Range;
 import dev.postage.report.verdict.LimitCheck;
-import dev.postage.report.verdict.TypeGrowth;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,8 +65,7 @@ public final class JitFindings {
         if (timing.comparison().isPresent()) {
             return bothSides(timing.comparison().get().moreBytes()).stream().toList();
         }
-        // the lines say exactly which allocations remain
- return measured.metricDetails().compiledCode().isPresent() ? List.of() : byTotal().stream().toList();
+        return byTotal().stream().toList();
     }
 
     private Optional<String> bothSides(Range more) {
@@ -92,8 +89,9 @@ public final class JitFindings {
         }
         if (growth().signum() > 0) {
             return Optional.of(
-                    "The baseline was not timed, so this does not show whether the JIT removes the new objects"
-                            + " or others. To find out, run the old code with --timed too.");
+                            "The baseline was not timed, so this does not show whether the JIT removes the new objects"
+                                    + " or others. To find out, run the old code with --timed too.")
+                    .filter(_ -> measured.metricDetails().compiledCode().isEmpty());
         }
         return broken(Metric.BYTES)
                 .flatMap(LimitCheck::allowed)
@@ -122,5 +120,4 @@ public final class JitFindings {
                 .map(before -> Numbers.value(measured.steady().bytes().minus(before.bytes())))
                 .orElse(BigDecimal.ZERO);
     }
-
 }

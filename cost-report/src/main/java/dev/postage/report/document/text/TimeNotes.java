@@ -14,7 +14,6 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Sentences about the estimate of time: its value, what it leaves out, and a limit that it waives. */
@@ -134,5 +133,4 @@ public final class TimeNotes {
         boolean broken = measured.verdict() == Judgement.Word.BREACH;
         return broken ? Optional.empty() : check.waiver().map(Waiver.Granted::sentence);
     }
-
 }

@@ -1,18 +1,18 @@
 package dev.postage.report.measure.compiled;
 
-import java.util.function.Predicate;
-import dev.postage.report.measure.recording.StackFrames;
-import java.util.Comparator;
-import dev.postage.report.runs.MethodKey;
-import java.util.List;
 import dev.postage.report.measure.recording.Recording;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.Map;
 import dev.postage.report.measure.recording.RecordingException;
-import java.util.Optional;
+import dev.postage.report.measure.recording.StackFrames;
 import dev.postage.report.runs.CompiledCode.Survivor;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.timing.CompiledProbe;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import one.jfr.JfrReader;
 import one.jfr.event.AllocationSample;
 
@@ -52,7 +52,8 @@ final class AllocationProfile {
     }
 
     private void add(JfrReader reader, AllocationSample sample) {
-        List<MethodKey> path = paths.computeIfAbsent(sample.stackTraceId, id -> StackFrames.path(reader, id).reversed());
+        List<MethodKey> path = paths.computeIfAbsent(
+                sample.stackTraceId, id -> StackFrames.path(reader, id).reversed());
         if (path.stream().anyMatch(method -> method.className().equals(CompiledProbe.class.getName()))) {
             return;
         }
@@ -62,7 +63,10 @@ final class AllocationProfile {
             if (isOwn.test(method)) {
                 int line = reader.stackTraces.get(sample.stackTraceId).locations[depth] >>> LINE_SHIFT;
                 String type = types.computeIfAbsent(sample.classId, id -> StackFrames.typeName(reader, id));
-                bytesByLine.merge(new Survivor(method.className(), method.name(), line, type, 0), sample.allocationSize, Long::sum);
+                bytesByLine.merge(
+                        new Survivor(method.className(), method.name(), line, type, 0),
+                        sample.allocationSize,
+                        Long::sum);
                 return;
             }
         }
@@ -70,7 +74,8 @@ final class AllocationProfile {
 
     private List<Survivor> sorted() {
         List<Survivor> all = new ArrayList<>();
-        bytesByLine.forEach((at, bytes) -> all.add(new Survivor(at.className(), at.method(), at.line(), at.type(), bytes)));
+        bytesByLine.forEach(
+                (at, bytes) -> all.add(new Survivor(at.className(), at.method(), at.line(), at.type(), bytes)));
         all.sort(Comparator.comparingLong((Survivor each) -> -each.bytes())
                 .thenComparing(Survivor::className)
                 .thenComparingInt(Survivor::line)

@@ -1,32 +1,32 @@
 package dev.postage.report.measure.compiled;
 
-import java.util.ArrayList;
-import dev.postage.report.runs.MethodKey;
-import java.util.Set;
-import java.nio.file.Files;
-import dev.postage.report.launch.LaunchException;
-import java.util.Optional;
-import dev.postage.report.launch.TempFolder;
-import java.util.stream.Collectors;
-import java.nio.file.Path;
-import java.util.List;
-import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.measure.recording.Recording;
-import dev.postage.report.launch.ProbeJar;
-import java.nio.charset.StandardCharsets;
 import dev.postage.report.cost.Cost;
-import java.io.IOException;
-import java.util.function.Predicate;
+import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
+import dev.postage.report.launch.ProbeJar;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.TempFolder;
 import dev.postage.report.measure.recording.AsyncProfilerLibrary;
-import dev.postage.report.runs.OwnCode;
+import dev.postage.report.measure.recording.Recording;
 import dev.postage.report.runs.CompiledCode.Refusal;
 import dev.postage.report.runs.CompiledCode.Survivor;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.OwnCode;
 import dev.postage.timing.CompiledProbe;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import javax.xml.stream.XMLStreamException;
 
 /**
@@ -43,7 +43,10 @@ record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost) {
     private static final long MOST_PROFILED_OBJECTS = 500_000;
 
     private static final List<String> PROBE = List.of(
-            CompiledProbe.class.getName(), "one.profiler.AsyncProfiler", "one.profiler.AsyncProfilerMXBean", "one.profiler.Counter");
+            CompiledProbe.class.getName(),
+            "one.profiler.AsyncProfiler",
+            "one.profiler.AsyncProfilerMXBean",
+            "one.profiler.Counter");
 
     /**
      * What the JVM has shown.
@@ -113,10 +116,7 @@ record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost) {
         if (plan.program().words().stream().noneMatch(word -> word.matches("-XX:\\+Use\\w+GC"))) {
             options.add("-XX:+UseG1GC");
         }
-        options.addAll(ProbeJar.options(
-                runner.folder(),
-                PROBE,
-                runner.folder().toString()));
+        options.addAll(ProbeJar.options(runner.folder(), PROBE, runner.folder().toString()));
         return options;
     }
 
@@ -130,7 +130,8 @@ record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost) {
             if (!in.readBoolean()) {
                 throw new LaunchException("its messages do not all run on one platform thread");
             }
-            long bytes = Math.ceilDiv(in.readLong(), window(cost) / cost.figures().messages());
+            long bytes =
+                    Math.ceilDiv(in.readLong(), window(cost) / cost.figures().messages());
             long profiledBytes = in.readLong();
             return new Outcome(bytes, refusals(), profiledBytes < 0 ? Optional.empty() : survivors(profiledBytes));
         }

@@ -1,31 +1,31 @@
 package dev.postage.report.measure.compiled;
 
-import dev.postage.report.launch.BenchmarkCase;
-import dev.postage.report.runs.MethodKey;
-import dev.postage.report.cost.Cost;
-import java.util.Set;
-import dev.postage.report.launch.LaunchException;
-import dev.postage.report.code.classes.MethodLengths;
 import dev.postage.report.baseline.Recorded;
-import dev.postage.report.runs.ThreadTotals;
-import dev.postage.report.cost.Compilation;
-import dev.postage.report.runs.Counts;
-import java.util.Optional;
+import dev.postage.report.code.classes.ClassFile;
 import dev.postage.report.code.classes.ExecutedCodeDigest;
-import dev.postage.report.verdict.CompiledChange;
+import dev.postage.report.code.classes.MethodLengths;
+import dev.postage.report.code.classpath.ClassFiles;
+import dev.postage.report.cost.Compilation;
+import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.MetricType;
-import java.util.stream.Collectors;
-import dev.postage.report.runs.RunSet;
+import dev.postage.report.launch.BenchmarkCase;
+import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.runner.ScenarioRunner;
-import dev.postage.report.code.classpath.ClassFiles;
 import dev.postage.report.runs.CompiledCode;
-import dev.postage.report.code.classes.ClassFile;
-import java.util.Map;
-import dev.postage.report.runs.OwnCode;
-import dev.postage.report.verdict.Judged;
-import java.util.function.LongConsumer;
 import dev.postage.report.runs.CompiledCode.Stored;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.OwnCode;
+import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.ThreadTotals;
+import dev.postage.report.verdict.CompiledChange;
+import dev.postage.report.verdict.Judged;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether a scenario's compiled code is measured, taken from its baseline or left unknown, and does that.
@@ -53,15 +53,18 @@ public record CompiledMeasurement(ScenarioRunner runner, ScenarioPlan plan, Judg
     public Optional<Compilation> result(boolean afresh) throws InterruptedException {
         boolean limited = plan.rules().metrics().contains(Compilation.BYTES.label());
         if (plan.isTest() || BenchmarkCase.isOne(plan)) {
-            return Optional.<Compilation>of(new Compilation.Unknown("it is a test or a benchmark")).filter(_ -> limited);
+            return Optional.<Compilation>of(new Compilation.Unknown("it is a test or a benchmark"))
+                    .filter(_ -> limited);
         }
         Optional<Stored> saved = CompiledChange.savedFor(judged).flatMap(entry -> Stored.in(entry.fingerprint()));
         if (!afresh && !limited && saved.isEmpty()) {
             return CompiledChange.couldWaive(judged)
-                    ? Optional.of(new Compilation.Unknown(obstacle().orElse("the baseline has no such figure for this JDK")))
+                    ? Optional.of(
+                            new Compilation.Unknown(obstacle().orElse("the baseline has no such figure for this JDK")))
                     : Optional.empty();
         }
-        return Optional.of(obstacle().isPresent() ? new Compilation.Unknown(obstacle().get()) : known(saved.filter(_ -> !afresh)));
+        return Optional.of(
+                obstacle().isPresent() ? new Compilation.Unknown(obstacle().get()) : known(saved.filter(_ -> !afresh)));
     }
 
     /** Why the program cannot be measured, as a clause; empty if it can. */
@@ -78,10 +81,12 @@ public record CompiledMeasurement(ScenarioRunner runner, ScenarioPlan plan, Judg
         if (!cost.exact()) {
             return Optional.of("its counts are not exact");
         }
-        if (BEYOND_ONE_THREAD.stream().anyMatch(metric -> steady.extra(metric.key()) > 0) || busyThreads(cost.runs()) > 1) {
+        if (BEYOND_ONE_THREAD.stream().anyMatch(metric -> steady.extra(metric.key()) > 0)
+                || busyThreads(cost.runs()) > 1) {
             return Optional.of("its messages wait, or use several threads");
         }
-        if (perMessage > MOST_INSTRUCTIONS / CompiledJvm.messages(cost) || cost.methods().size() > MOST_METHODS) {
+        if (perMessage > MOST_INSTRUCTIONS / CompiledJvm.messages(cost)
+                || cost.methods().size() > MOST_METHODS) {
             return Optional.of("warming it up would take too long");
         }
         return Optional.empty();
@@ -92,27 +97,36 @@ public record CompiledMeasurement(ScenarioRunner runner, ScenarioPlan plan, Judg
         return runs.upper().activity().totals().entrySet().stream()
                 .filter(thread -> thread.getValue().included())
                 .filter(thread -> !earlier.containsKey(thread.getKey())
-                        || earlier.get(thread.getKey()).counts().blocks() + runs.messages() / 100 < thread.getValue().counts().blocks())
+                        || earlier.get(thread.getKey()).counts().blocks() + runs.messages() / 100
+                                < thread.getValue().counts().blocks())
                 .count();
     }
 
     private Compilation known(Optional<Stored> saved) throws InterruptedException {
         Cost cost = judged.cost();
-        ClassFiles classes = new ClassFiles(plan.program().classPath(), cost.runs().fingerprint().javaRelease());
+        ClassFiles classes = new ClassFiles(
+                plan.program().classPath(), cost.runs().fingerprint().javaRelease());
         Set<MethodKey> executed = cost.methods().keySet();
         // other data can lead the same code along other paths
         Counts steady = cost.figures().steady();
         String digest = ExecutedCodeDigest.of(executed, classes.declaring(executed))
-                .add(steady.instructions()).add(steady.blocks()).add(steady.bytes()).hex();
+                .add(steady.instructions())
+                .add(steady.blocks())
+                .add(steady.bytes())
+                .hex();
         if (saved.isPresent() && saved.get().digest().equals(digest)) {
             Recorded entry = CompiledChange.savedFor(judged).orElseThrow();
             return new Compilation.Known(CompiledCode.unchanged(Compilation.BYTES.of(entry.asSaved()), saved.get()));
         }
         try {
             CompiledJvm.Outcome outcome = run(classes);
-            Set<MethodKey> own = executed.stream().filter(OwnCode.of(cost.runs().fingerprint())::declares).collect(Collectors.toSet());
-            Set<MethodKey> longMethods = classes.longerThan(MethodLengths.LONGEST_INLINED, own).keySet();
-            return new Compilation.Known(CompiledCode.of(outcome.bytes(), outcome.refusals(), outcome.survivors(), digest, longMethods));
+            Set<MethodKey> own = executed.stream()
+                    .filter(OwnCode.of(cost.runs().fingerprint())::declares)
+                    .collect(Collectors.toSet());
+            Set<MethodKey> longMethods =
+                    classes.longerThan(MethodLengths.LONGEST_INLINED, own).keySet();
+            return new Compilation.Known(
+                    CompiledCode.of(outcome.bytes(), outcome.refusals(), outcome.survivors(), digest, longMethods));
         } catch (LaunchException e) {
             return new Compilation.Unknown(e.getMessage().lines().findFirst().orElseThrow());
         }

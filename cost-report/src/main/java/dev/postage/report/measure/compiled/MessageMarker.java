@@ -1,16 +1,16 @@
 package dev.postage.report.measure.compiled;
 
-import dev.postage.report.launch.CountingRules;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import dev.postage.report.runs.MethodKey;
-import java.util.List;
 import dev.postage.report.cost.Cost;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
+import dev.postage.report.launch.CountingRules;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SteadyMessages;
 import dev.postage.timing.CompiledProbe;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
@@ -37,7 +37,8 @@ record MessageMarker(MethodKey method, int offset, boolean endsAtReturn) {
                 .filter(method -> names.stream().anyMatch(method::isNamed))
                 .toList();
         return named.size() == 1
-                ? Optional.of(new MessageMarker(named.getFirst(), 0, !rules.inside().isEmpty()))
+                ? Optional.of(
+                        new MessageMarker(named.getFirst(), 0, !rules.inside().isEmpty()))
                 : Optional.empty();
     }
 
@@ -57,7 +58,8 @@ record MessageMarker(MethodKey method, int offset, boolean endsAtReturn) {
         ClassReader reader = new ClassReader(classFile) {
             @Override
             protected void readBytecodeInstructionOffset(int bytecodeOffset) {
-                offsets.computeIfAbsent(type.methods.getLast(), _ -> new ArrayList<>()).add(bytecodeOffset);
+                offsets.computeIfAbsent(type.methods.getLast(), _ -> new ArrayList<>())
+                        .add(bytecodeOffset);
             }
         };
         reader.accept(type, 0);

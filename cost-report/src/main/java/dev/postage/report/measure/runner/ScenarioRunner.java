@@ -1,7 +1,5 @@
 package dev.postage.report.measure.runner;
 
-import dev.postage.report.launch.PlainJvm;
-import dev.postage.report.launch.PlainRunner;
 import dev.postage.agent.counts.PeakMemory;
 import dev.postage.report.code.classpath.IndirectOptions;
 import dev.postage.report.code.classpath.JavaArguments;
@@ -13,6 +11,8 @@ import dev.postage.report.launch.InputHint;
 import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.JvmCommands;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.PlainJvm;
+import dev.postage.report.launch.PlainRunner;
 import dev.postage.report.launch.Processes;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.Replay;
@@ -362,8 +362,8 @@ public final class ScenarioRunner {
                 reachingOut.add(plan);
             }
             if (!log.randomClasses().isEmpty()) {
- drawingRandomNumbers.add(plan);
- }
+                drawingRandomNumbers.add(plan);
+            }
             contacts.put(plan, contactsOf(plan).with(log.reachedOtherProcesses(), log.filesRead()));
             if (isolated && log.reachedOut()) {
                 throw new LaunchException(plan.name() + " may share a file or port with other scenarios");

@@ -1,7 +1,7 @@
 package dev.postage.report.measure.timing;
 
-import dev.postage.report.measure.recording.ThreadAllocationEvent;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.measure.recording.ThreadAllocationEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

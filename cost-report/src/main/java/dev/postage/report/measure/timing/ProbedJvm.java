@@ -1,23 +1,17 @@
 package dev.postage.report.measure.timing;
 
-import dev.postage.report.launch.ProbeJar;
-import dev.postage.report.launch.AgentPath;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
+import dev.postage.report.launch.ProbeJar;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Listener;
 import dev.postage.timing.UsageProbe;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.jar.Attributes;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 
 /** Runs a scenario with {@link UsageProbe} and no other flag of Postage's. Not thread-safe. */
 final class ProbedJvm implements Stopwatch {
@@ -66,5 +60,4 @@ final class ProbedJvm implements Stopwatch {
             throw new LaunchException("the JVM ended without reporting its time, as it does after Runtime.halt");
         }
     }
-
 }

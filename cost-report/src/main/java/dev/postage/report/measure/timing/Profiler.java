@@ -1,9 +1,9 @@
 package dev.postage.report.measure.timing;
 
-import dev.postage.report.measure.recording.Recording;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.recording.Recording;
 import dev.postage.report.measure.timing.SampledProfile.Window;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package dev.postage.report.measure.timing;
 
-import dev.postage.report.measure.recording.StackFrames;
 import dev.postage.report.measure.recording.Recording;
+import dev.postage.report.measure.recording.StackFrames;
 import dev.postage.report.runs.CallTreeBuilder;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;

@@ -1,9 +1,9 @@
 package dev.postage.report.measure.timing;
 
-import dev.postage.report.measure.recording.AsyncProfilerLibrary;
 import dev.postage.report.launch.AgentPath;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
+import dev.postage.report.measure.recording.AsyncProfilerLibrary;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +35,8 @@ public sealed interface Sampler {
 
         /** The option that starts it with a JVM; it writes the recording when the JVM ends. */
         String option(ProfiledEvent event, Path recording) {
-            return "-agentpath:" + library + "=start," + event.arguments() + ",jfr," + AsyncProfilerLibrary.NO_SECRETS + ",file="
-                    + recording;
+            return "-agentpath:" + library + "=start," + event.arguments() + ",jfr," + AsyncProfilerLibrary.NO_SECRETS
+                    + ",file=" + recording;
         }
     }
 

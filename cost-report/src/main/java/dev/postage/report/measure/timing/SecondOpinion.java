@@ -1,17 +1,12 @@
 package dev.postage.report.measure.timing;
 
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.PlainRunner;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.Listener;
 import dev.postage.report.result.Measured;
 import dev.postage.report.result.Result;
 import dev.postage.report.result.Timing;
-import dev.postage.report.runs.CallTree;
-import dev.postage.report.runs.ThreadFilter;
-import dev.postage.report.verdict.TypeGrowth;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -96,5 +91,4 @@ public final class SecondOpinion {
         }
         return stopwatches.get(plan);
     }
-
 }

@@ -3,6 +3,7 @@ package dev.postage.report.code.changes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.code.classes.CompiledClass;
+import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -52,5 +53,30 @@ final class BuiltCodeTest {
                         .changes())
                 .map(change -> change.key().descriptor())
                 .containsExactly("(J)I");
+    }
+
+    @Test
+    void aMethodIsNewlyUncompiledOnlyWhenItPassesTheLimit() {
+        MethodKey add = new MethodKey("shop.Till", "add", "()V");
+
+        assertThat(BuiltCode.of(ofLength(10)).editsIn(ofLength(8_000)).isNewlyUncompiled(add))
+                .isFalse();
+        assertThat(BuiltCode.of(ofLength(8_000)).editsIn(ofLength(8_001)).isNewlyUncompiled(add))
+                .isTrue();
+        assertThat(BuiltCode.of(ofLength(8_001)).editsIn(ofLength(9_000)).isNewlyUncompiled(add))
+                .isFalse();
+    }
+
+    private static Map<String, List<CompiledClass>> ofLength(int bytes) {
+        ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.visit(Opcodes.V17, 0, "shop/Till", null, "java/lang/Object", new String[] {"java/lang/Cloneable"});
+        type.visitField(Opcodes.ACC_STATIC, "LIMIT", "I", null, 5);
+        MethodVisitor method = type.visitMethod(Opcodes.ACC_STATIC, "add", "()V", null, null);
+        for (int i = 1; i < bytes; i++) {
+            method.visitInsn(Opcodes.NOP);
+        }
+        method.visitInsn(Opcodes.RETURN);
+        method.visitMaxs(0, 0);
+        return Map.of("", List.of(CompiledClass.of(type.toByteArray(), false).orElseThrow()));
     }
 }

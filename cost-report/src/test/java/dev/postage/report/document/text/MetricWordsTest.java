@@ -35,7 +35,8 @@ final class MetricWordsTest {
         ones.put("waits.micros", 1_000 * MESSAGES);
 
         assertThat(words(ones))
-                .isEqualTo("1 byte allocated off the heap, 1 byte alive at once, 1 socket write (1 byte),"
+                .isEqualTo("1 byte allocated off the heap, 1 byte alive at once, 1 byte after compilation,"
+                        + " 1 method too long to compile, 1 socket write (1 byte),"
                         + " 1 byte received, 1 connection opened,"
                         + " 1 round trip, 1 file write (1 byte),"
                         + " 1 file read (1 byte), 1 file sync, 1 other file operation, 1 SQL statement,"

@@ -1,11 +1,11 @@
 package dev.postage.report.measure.timing;
 
-import dev.postage.report.measure.recording.StackFrames;
-import dev.postage.report.measure.recording.RecordingException;
-import dev.postage.report.measure.recording.Recording;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.postage.report.measure.recording.Recording;
+import dev.postage.report.measure.recording.RecordingException;
+import dev.postage.report.measure.recording.StackFrames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

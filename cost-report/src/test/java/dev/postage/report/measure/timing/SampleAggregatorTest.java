@@ -1,9 +1,9 @@
 package dev.postage.report.measure.timing;
 
-import dev.postage.report.measure.recording.StackFrames;
-import dev.postage.report.measure.recording.Recording;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.measure.recording.Recording;
+import dev.postage.report.measure.recording.StackFrames;
 import dev.postage.report.measure.timing.SampledProfile.Samples;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.MethodKey;

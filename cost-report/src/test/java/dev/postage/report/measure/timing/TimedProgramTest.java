@@ -5,11 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.result.Timing;
-import dev.postage.report.runs.Allocation;
-import dev.postage.report.runs.CallTree;
-import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.MethodKey;
-import dev.postage.report.verdict.TypeGrowth;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

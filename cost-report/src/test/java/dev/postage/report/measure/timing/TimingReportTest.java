@@ -30,7 +30,7 @@ final class TimingReportTest {
                 .doesNotContain("elapsed time");
         assertThat(text(againstBaseline(7_000, 0)))
                 .contains("fewer bytes than were counted: 7,000 (6,998 to 7,002) instead of 7,384.")
-                .contains("in 0 of 10,000 allocation samples", "So the JIT removes the objects that broke the limit.");
+                .contains("in 0 of 10,000 allocation samples");
     }
 
     @Test
@@ -38,9 +38,6 @@ final class TimingReportTest {
         assertThat(text(againstBaseline(7_000)))
                 .contains("The baseline was not timed")
                 .doesNotContain("The JIT removes", "So the JIT");
-        assertThat(text(againstBaseline(7_384, 10_000)))
-                .contains("The program still allocates")
-                .doesNotContain("JIT removes");
     }
 
     @Test

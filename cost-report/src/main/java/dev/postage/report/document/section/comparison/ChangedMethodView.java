@@ -65,8 +65,8 @@ record ChangedMethodView(Result report) implements FindingView {
 
     private static String problem(ChangedMethod method) {
         if (method.becameUncompiled()) {
- return " is now too long to be compiled";
-}
+            return " is now too long to be compiled";
+        }
         if (method.takesNewLock()) {
             return " takes a new lock";
         }

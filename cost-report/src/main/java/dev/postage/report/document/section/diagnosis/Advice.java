@@ -86,7 +86,10 @@ public final class Advice {
 
     /** How to get a flame graph; empty for a test or an upgrade, which {@code postage flame} cannot measure again. */
     static Optional<String> toSeeCallers(Result report, Measured measured) {
-        return report.differences().isPresent() || measured.comesFromTest() || MetricFormatter.broken(measured).stream().allMatch(id -> id.type().isAboutTheJit())
+        return report.differences().isPresent()
+                        || measured.comesFromTest()
+                        || MetricFormatter.broken(measured).stream()
+                                .allMatch(id -> id.type().isAboutTheJit())
                 ? Optional.empty()
                 : Optional.of(flameCommand(measured));
     }
@@ -113,7 +116,8 @@ public final class Advice {
         // time follows the counts, so it is only worth drawing if no count broke its limit
         String metric = broken.stream()
                 .filter(id -> !MetricId.standard().contains(id)
-                        && !id.type().isRetained() && !id.type().isAboutTheJit()
+                        && !id.type().isRetained()
+                        && !id.type().isAboutTheJit()
                         && !id.type().isPeak())
                 .filter(id -> !id.type().isTime() || broken.size() == 1)
                 .findFirst()

@@ -1,6 +1,5 @@
 package dev.postage.report.document.section.diagnosis;
 
-import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
@@ -9,6 +8,7 @@ import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.section.table.MethodTables;
 import dev.postage.report.document.text.Breaches;
+import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.document.text.LineFormatter;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.PlainText;
@@ -113,9 +113,13 @@ record Blame(Measured measured, Culprits culprits) {
     }
 
     private Text text(LineCost line) {
-        Text text = Text.code(line.position()).then(LineFormatter.afterPosition(measured, culprits, line)
-                + (culprits.cold() ? "" : CompiledNotes.ofLine(measured, line.className(), line.line(), line.counts())
-                        .map(clause -> "; " + clause).orElse("")));
+        Text text = Text.code(line.position())
+                .then(LineFormatter.afterPosition(measured, culprits, line)
+                        + (culprits.cold()
+                                ? ""
+                                : CompiledNotes.ofLine(measured, line.className(), line.line(), line.counts())
+                                        .map(clause -> "; " + clause)
+                                        .orElse("")));
         return line.mostlyAt()
                 .map(other -> text.then(", mostly where ")
                         .thenCode(other.position())

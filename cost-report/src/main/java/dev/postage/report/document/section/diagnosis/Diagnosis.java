@@ -1,11 +1,11 @@
 package dev.postage.report.document.section.diagnosis;
 
-import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.section.size.SizeDiagnosis;
 import dev.postage.report.document.text.Breaches;
+import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.result.JarChange;
 import dev.postage.report.result.Measured;
@@ -18,8 +18,9 @@ import java.util.function.Function;
 /** The causes and source lines that follow the headline of a failure. */
 public final class Diagnosis {
     /** The most specific come first. Only the first sentence precedes the lines. */
-    private static final List<Function<Measured, List<Text>>> CAUSES = List.of(measured -> CompiledNotes.ofBreach(measured).stream().map(Text::of).toList(),
- HiddenCosts::leakedClasses,
+    private static final List<Function<Measured, List<Text>>> CAUSES = List.of(
+            measured -> CompiledNotes.ofBreach(measured).stream().map(Text::of).toList(),
+            HiddenCosts::leakedClasses,
             LeakHolders::of,
             PeerSections::diagnosis,
             StatementChanges::first,

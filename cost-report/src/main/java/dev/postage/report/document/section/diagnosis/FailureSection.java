@@ -1,7 +1,6 @@
 package dev.postage.report.document.section.diagnosis;
 
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.Peak;
 import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Prominence;
@@ -112,7 +111,9 @@ public final class FailureSection {
 
     private static boolean needsMethods(Measured measured) {
         if (SizeDiagnosis.explainsAll(measured)
-                || MetricFormatter.broken(measured).stream().allMatch(metric -> metric.type().isPeak() || metric.type().isAboutTheJit())) {
+                || MetricFormatter.broken(measured).stream()
+                        .allMatch(metric ->
+                                metric.type().isPeak() || metric.type().isAboutTheJit())) {
             return false;
         }
         Culprits culprits = measured.culprits();

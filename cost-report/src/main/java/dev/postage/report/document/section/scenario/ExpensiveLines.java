@@ -1,6 +1,5 @@
 package dev.postage.report.document.section.scenario;
 
-import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.waste.Waste;
@@ -14,6 +13,7 @@ import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.diagnosis.LineSections;
 import dev.postage.report.document.section.table.ServiceRows;
+import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.document.text.LineFormatter;
 import dev.postage.report.document.text.MetricWords;
@@ -94,8 +94,11 @@ public final class ExpensiveLines {
         }
 
         String mainCost() {
-            return LineFormatter.mainCost(line) + shareOfTime(line, total(scenario))
- + CompiledNotes.ofLine(scenario, line.className(), line.line(), line.counts()).map(clause -> "; " + clause).orElse("");
+            return LineFormatter.mainCost(line)
+                    + shareOfTime(line, total(scenario))
+                    + CompiledNotes.ofLine(scenario, line.className(), line.line(), line.counts())
+                            .map(clause -> "; " + clause)
+                            .orElse("");
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.postage.report.document.section.scenario;
 
-import dev.postage.report.document.text.PlainText;
-import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.suite.TestedLines;
@@ -16,8 +14,10 @@ import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.diagnosis.LineSections;
 import dev.postage.report.document.section.table.ServiceRows;
+import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.Savings;
 import dev.postage.report.files.SourceText;
 import dev.postage.report.result.Measured;
@@ -58,7 +58,8 @@ public final class SourceSection {
             List<Metric> metrics,
             List<Waste> advice,
             Culprits culprits,
-            List<LineCost> order, Optional<Measured> scenario) {}
+            List<LineCost> order,
+            Optional<Measured> scenario) {}
 
     /** @param files looks up source files by name; empty to leave their text out */
     public SourceSection(Result report, Optional<Function<String, List<SourceText>>> files) {
@@ -84,7 +85,8 @@ public final class SourceSection {
                     Culprits.NONE,
                     suites.get(i).inOrder(/* all= */ false).stream()
                             .map(TestedLines.Line::cost)
-                            .toList(), Optional.empty());
+                            .toList(),
+                    Optional.empty());
             content.add(listings("source-" + i, subject, lines.methods()));
         }
         return content.explanation(
@@ -136,7 +138,8 @@ public final class SourceSection {
                     lines(scenario).advice(),
                     scenario.culprits(),
                     Stream.concat(scenario.culprits().lines().stream(), expensive.inOrder(scenario).stream())
-                            .toList(), Optional.of(scenario));
+                            .toList(),
+                    Optional.of(scenario));
             Listings listings = listings(id, subject, lines(scenario).methods());
             String name = scenario.name() + ": "
                     + Numbers.cost(scenario.steady().of(Metric.INSTRUCTIONS)) + " instructions per message";
@@ -196,7 +199,8 @@ public final class SourceSection {
             List<Text> notes = notes(subject, here, line.counts());
             subject.scenario()
                     .flatMap(scenario -> CompiledNotes.ofLine(scenario, method.className(), line.line(), line.counts()))
-                    .ifPresent(clause -> notes.add(Text.of(PlainText.capitalized(clause) + ".").in(Tone.FAINT)));
+                    .ifPresent(clause -> notes.add(
+                            Text.of(PlainText.capitalized(clause) + ".").in(Tone.FAINT)));
             rows.put(line.line(), new Listings.Row(line.line(), code, description, percent, numbers, notes));
         }
         return new Listings.Listing(

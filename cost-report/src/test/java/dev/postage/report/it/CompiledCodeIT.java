@@ -1,0 +1,111 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.document.DocumentException;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.result.CompiledDetails;
+import dev.postage.report.result.Result;
+import dev.postage.report.sample.Sources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The verdict on edits that the optimising compiler makes free or expensive. */
+@Tag("ci")
+final class CompiledCodeIT {
+    private static final String SOURCE = """
+            package shop;
+            public final class Till {
+                static final class Cursor { int at; }
+                record Coin(int cents) {}
+                static Object last;
+                static long total;
+                public static void main(String[] arguments) {
+                    for (int left = Integer.parseInt(arguments[0]); left > 0; left--) {
+                        handle("1234567890");
+                    }
+                }
+                static void handle(String digits) {
+                    Cursor in = new Cursor();
+                    while (in.at < digits.length()) total += digit(in, digits);
+                    /*HANDLE*/
+                }
+                static int digit(Cursor in, String digits) {
+                    if (in.at < 0) { /*DIGIT*/ }
+                    return digits.charAt(in.at++) - '0';
+                }
+            }
+            """;
+
+    private static final String PROGRAM = " -- -cp classes shop.Till {n}";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void waivesAnObjectThatIsRemovedAndNamesACliff() throws IOException, DocumentException {
+        build(SOURCE);
+        run("init" + PROGRAM).ends(0);
+
+        build("// a comment\n" + SOURCE);
+        assertThat(check(0).survivors()).as("no further JVM has run").isEmpty();
+
+        build(SOURCE.replace("/*HANDLE*/", "total += new Coin(in.at).cents();"));
+        assertThat(run("check").ends(0).out()).contains("the JIT removes the new objects");
+
+        build(SOURCE.replace("/*HANDLE*/", "last = new Coin(in.at);"));
+        assertThat(run("check").ends(3).out())
+                .contains("Till.java:15", "this line allocates 16 bytes after compilation");
+
+        build(SOURCE.replace("/*DIGIT*/", "total++;".repeat(50)));
+        assertThat(run("check").ends(3).out())
+                .contains("Till.digit has grown past 325 bytes and is no longer inlined, so the Cursor of line 13");
+        run("check --accept").ends(0);
+        assertThat(check(0).escapes()).isFalse();
+
+        build(SOURCE.replace("/*DIGIT*/", "total++;".repeat(1_000)));
+        assertThat(run("check").ends(3).out()).contains("Till.digit is now too long to be compiled");
+    }
+
+    @Test
+    void aLimitLeavesOutTheCopyOfAReplayedMessage() throws IOException {
+        Files.writeString(folder.resolve("day.txt"), "1234567890\n9876543210\n");
+        build(SOURCE.replace("/*HANDLE*/", "last = new Coin(in.at);"));
+
+        String out =
+                run("count --lines --limit *:compiled.bytes<=15 --replay day.txt --delivery shop.Till#handle -- -cp classes")
+                        .ends(3)
+                        .out();
+        assertThat(out).contains("really allocates 16 bytes, but the limit is 15");
+    }
+
+    @Test
+    void aProgramThatStopsEarlyHasNoFigure() throws IOException {
+        build(SOURCE.replace("Integer.parseInt(arguments[0])", "Math.min(5_000, Integer.parseInt(arguments[0]))"));
+
+        assertThat(run("count --no-lines --limit *:compiled.bytes<=0" + PROGRAM)
+                        .ends(4)
+                        .out())
+                .contains("messages when it was asked for 22000");
+    }
+
+    private CompiledDetails check(int exitCode) throws IOException, DocumentException {
+        run("check --json result.json").ends(exitCode);
+        Result result = ReportDocument.read(Files.readString(folder.resolve("result.json")))
+                .result();
+        return result.measured().getFirst().metricDetails().compiledCode().orElseThrow();
+    }
+
+    private void build(String source) throws IOException {
+        Sources.compile(folder.resolve("classes"), ".", Map.of("Till", source));
+    }
+
+    private CommandLineRun run(String words) throws IOException {
+        return CommandLineRun.of(folder, words.split(" "));
+    }
+}
