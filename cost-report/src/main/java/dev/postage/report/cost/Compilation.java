@@ -14,7 +14,7 @@ public sealed interface Compilation {
     /** It was measured, now or for the baseline. */
     record Known(CompiledCode code) implements Compilation {}
 
-    /** @param reason why it was not measured, as a clause */
+    /** It was not measured, for a reason that is given as a clause. */
     record Unknown(String reason) implements Compilation {}
 
     /** The cost with this, and with the metric {@code compiled.bytes} if that is known. */

@@ -36,6 +36,7 @@ import dev.postage.report.result.OmittedIfEmpty;
 import dev.postage.report.result.Result;
 import dev.postage.report.result.TestSuite;
 import dev.postage.report.result.UnwrappedMethod;
+import dev.postage.report.runs.CompiledCode;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;

@@ -39,7 +39,7 @@ public final class SampleMessages {
         return cost(added, _ -> 0);
     }
 
-    /** @param firstUses by the index of a message, how many classes it is the first to use */
+    /** The same, given for each message how many classes it is the first to use. */
     public static Cost cost(IntToLongFunction added, IntToLongFunction firstUses) throws RunException {
         long[] each = IntStream.range(0, 1000)
                 .mapToLong(message -> USUAL + added.applyAsLong(message))

@@ -27,7 +27,7 @@ public final class ExecutedCodeDigest extends ClassVisitor {
         this.executed = executed;
     }
 
-    /** @param classes those that declare the methods, sorted; the JDK's may be missing */
+    /** Digests the methods, given the sorted classes that declare them. The JDK's classes may be missing. */
     public static Digest of(Set<MethodKey> executed, List<ClassFile> classes) {
         Digest digest = new Digest();
         for (ClassFile file : classes) {

@@ -2,6 +2,7 @@ package dev.postage.report.measure.timing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.measure.recording.Recording;
 import dev.postage.report.measure.timing.AllocationTimeline.Reading;
 import dev.postage.report.measure.timing.AllocationTimeline.ThreadReading;
 import dev.postage.report.runs.ThreadFilter;
