@@ -55,9 +55,10 @@ public final class MessageCounts {
 
     /** A copy with only some of the metrics. */
     public MessageCounts retaining(Predicate<String> labels) {
-        Map<String, long[]> kept = new TreeMap<>(columns);
-        kept.keySet().removeIf(labels.negate());
-        return new MessageCounts(size, kept);
+        MessageCounts kept = new MessageCounts(size, Map.of());
+        kept.columns.putAll(columns);
+        kept.columns.keySet().removeIf(labels.negate());
+        return kept;
     }
 
     /**

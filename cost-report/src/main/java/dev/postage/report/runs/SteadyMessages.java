@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
  *
  * @param lowest the least that any JVM counted for each
  * @param highest the most
+ * @param stable the lowest values, or {@link MessageCounts#UNSTABLE} where the JVMs are far apart
  * @param warmUp how many messages came before them
  * @param names what people call the messages of a replayed file, such as {@code line 7 of orders.txt}; empty for any
  *     other program
@@ -27,6 +28,7 @@ import java.util.stream.IntStream;
 public record SteadyMessages(
         MessageCounts lowest,
         MessageCounts highest,
+        MessageCounts stable,
         long warmUp,
         List<String> names,
         List<String> kinds,
@@ -63,6 +65,7 @@ public record SteadyMessages(
         return new SteadyMessages(
                 counts,
                 counts,
+                counts,
                 warmUp,
                 List.of(),
                 several ? mostFrequent(classes) : List.of(),
@@ -81,7 +84,7 @@ public record SteadyMessages(
             each.add(kindsInFile.get((int) ((warmUp + i) % kindsInFile.size())));
         }
         return new SteadyMessages(
-                lowest, highest, warmUp, namesInFile, each.isEmpty() ? kinds : mostFrequent(each), loop, place);
+                lowest, highest, stable, warmUp, namesInFile, each.isEmpty() ? kinds : mostFrequent(each), loop, place);
     }
 
     private static List<String> mostFrequent(List<String> kinds) {
@@ -97,24 +100,15 @@ public record SteadyMessages(
 
     /** These messages with what another JVM has counted for them. */
     public SteadyMessages with(SteadyMessages other) {
-        return new SteadyMessages(
-                lowest.combine(other.lowest, Math::min),
-                highest.combine(other.highest, Math::max),
-                warmUp,
-                names,
-                kinds,
-                loop,
-                place);
+        MessageCounts least = lowest.combine(other.lowest, Math::min);
+        MessageCounts most = highest.combine(other.highest, Math::max);
+        MessageCounts agreed =
+                least.combine(most, (low, high) -> high - low <= low / STABLE_DIVISOR ? low : MessageCounts.UNSTABLE);
+        return new SteadyMessages(least, most, agreed, warmUp, names, kinds, loop, place);
     }
 
     public int size() {
         return lowest.size();
-    }
-
-    /** The lowest values, or {@link MessageCounts#UNSTABLE} where the JVMs are far apart. */
-    public MessageCounts stable() {
-        return lowest.combine(
-                highest, (low, high) -> high - low <= low / STABLE_DIVISOR ? low : MessageCounts.UNSTABLE);
     }
 
     /** What people call a message. It never shows the message's content. */

@@ -34,6 +34,9 @@ public record GrownMessages(MetricId metric, List<Integer> messages, int worst, 
     static Optional<GrownMessages> of(Limit limit, MessageCounts saved, SteadyMessages steady) {
         String label = limit.metric().label();
         MessageCounts counts = steady.stable();
+        if (!counts.labels().contains(label)) {
+            return Optional.empty();
+        }
         List<Integer> grown = new ArrayList<>();
         long growth = 0;
         long savings = 0;
