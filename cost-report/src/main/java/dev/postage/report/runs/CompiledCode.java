@@ -4,6 +4,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -17,9 +18,15 @@ import java.util.stream.Collectors;
  * @param bytes what they still allocate, as a total over the messages of the steady cost
  * @param refusals the calls of own methods, or in them, that it did not inline; sorted
  * @param survivors what each own line still allocates, the largest first; empty if that is unknown
+ * @param unoptimisedBytes what the same late messages allocate without that compiler; only measured for a waiver
  * @param stored what a baseline keeps besides the bytes
  */
-public record CompiledCode(long bytes, List<Refusal> refusals, Optional<List<Survivor>> survivors, Stored stored) {
+public record CompiledCode(
+        long bytes,
+        List<Refusal> refusals,
+        Optional<List<Survivor>> survivors,
+        OptionalLong unoptimisedBytes,
+        Stored stored) {
     /** Why a call was not inlined. The JSON has the names of these constants. */
     public enum Reason {
         /** The callee is too long. */
@@ -137,7 +144,7 @@ public record CompiledCode(long bytes, List<Refusal> refusals, Optional<List<Sur
         refusals.forEach(refusal -> keys.add(refusal.key()));
         longMethods.forEach(method -> keys.add(Refusal.tooLong(method).key()));
         Stored stored = new Stored(digest, keys, survivors.map(CompiledCode::byKey));
-        return new CompiledCode(bytes, refusals.stream().sorted().toList(), survivors, stored);
+        return new CompiledCode(bytes, refusals.stream().sorted().toList(), survivors, OptionalLong.empty(), stored);
     }
 
     private static SortedMap<String, Long> byKey(List<Survivor> survivors) {
@@ -148,6 +155,10 @@ public record CompiledCode(long bytes, List<Refusal> refusals, Optional<List<Sur
 
     /** The result of a baseline, which still holds because the code is the same. */
     public static CompiledCode unchanged(long bytes, Stored stored) {
-        return new CompiledCode(bytes, List.of(), Optional.empty(), stored);
+        return new CompiledCode(bytes, List.of(), Optional.empty(), OptionalLong.empty(), stored);
+    }
+
+    public CompiledCode withUnoptimisedBytes(long total) {
+        return new CompiledCode(bytes, refusals, survivors, OptionalLong.of(total), stored);
     }
 }

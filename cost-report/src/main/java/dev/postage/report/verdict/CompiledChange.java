@@ -12,11 +12,12 @@ import dev.postage.report.runs.CompiledCode;
 import dev.postage.report.runs.CompiledCode.Refusal;
 import dev.postage.report.runs.CompiledCode.Stored;
 import dev.postage.report.runs.CompiledCode.Survivor;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.PlatformChange;
+import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.runs.time.Work;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,9 @@ public final class CompiledChange {
 
     /** The smallest object in every other message. Splitting a method moved a JSON parser by 5, as a rare path was compiled later. */
     private static final int LEAST_ESCAPING_BYTES = 8;
+
+    /** With compact headers. */
+    private static final int SMALLEST_OBJECT_BYTES = 8;
 
     private final Recorded baseline;
     private final Stored saved;
@@ -87,19 +91,61 @@ public final class CompiledChange {
         return check.breaksDefault() && (check.metric() == Metric.BLOCKS || check.metric() == Metric.BYTES);
     }
 
-    /** The checks without the breaches that the JIT removes, and with the one that it causes. */
-    List<LimitCheck> appliedTo(List<LimitCheck> checks) {
-        List<LimitCheck> all = new ArrayList<>(checks);
-        if (!baseline.isStrict() && now.bytes() == Compilation.BYTES.of(baseline.asSaved())) {
-            all.replaceAll(this::waivedIfFree);
+    /** Whether a waiver depends on what the late messages allocate without the optimising compiler. */
+    public static boolean needsUnoptimisedBytes(Judged counted, long compiledBytes) {
+        return savedFor(counted)
+                .filter(entry -> !entry.isStrict()
+                        && compiledBytes == Compilation.BYTES.of(entry.figures().steady()))
+                .filter(entry -> counted.cost().figures().steady().bytes()
+                        > entry.figures().steady().bytes())
+                .filter(_ -> counted.checks().stream().anyMatch(LimitCheck::breaksDefault))
+                .isPresent();
+    }
+
+    /** The checks without the breaches that the JIT removes. */
+    List<LimitCheck> waived(List<LimitCheck> checks) {
+        boolean unchanged =
+                now.bytes() == Compilation.BYTES.of(baseline.figures().steady());
+        return unchanged && !baseline.isStrict() && coversNewObjects()
+                ? checks.stream().map(this::waivedIfFree).toList()
+                : checks;
+    }
+
+    /**
+     * Whether the compiled bytes would have shown the new objects. They would not if those are outside the message loop, are
+     * only allocated by early messages, or take the place of larger ones.
+     */
+    private boolean coversNewObjects() {
+        Counts counted = cost.figures().steady();
+        Counts more = counted.minus(baseline.figures().steady());
+        if (more.bytes() <= 0 || more.bytes() < SMALLEST_OBJECT_BYTES * more.blocks()) {
+            return more.blocks() <= 0;
         }
-        boolean leftToUser = checks.stream()
+        RunSet runs = cost.runs();
+        long madeByVm = runs.upper()
+                .measuredBytes()
+                .minus(runs.lower().measuredBytes())
+                .madeByVm()
+                .orElse(0);
+        return now.unoptimisedBytes().isPresent()
+                && now.unoptimisedBytes().getAsLong() - madeByVm >= counted.bytes() - more.bytes() / 2;
+    }
+
+    /** The breach that a cliff causes; empty if there is none, or if the user limits that growth. */
+    Optional<LimitCheck> breach(List<LimitCheck> stated) {
+        boolean leftToUser = stated.stream()
                 .anyMatch(check -> check.metric().equals(Compilation.BYTES)
                         && check.limit().needsBaseline());
-        if (isCliff() && !leftToUser) {
-            all.add(NO_GROWTH.check(baseline.figures().steady(Compilation.BYTES), cost.steady(Compilation.BYTES)));
-        }
-        return all;
+        return isCliff() && !leftToUser
+                ? Optional.of(
+                        NO_GROWTH.check(baseline.figures().steady(Compilation.BYTES), cost.steady(Compilation.BYTES)))
+                : Optional.empty();
+    }
+
+    /** How much {@code compiled.bytes} has grown beyond the baseline and its accepted costs. */
+    public Counts growth() {
+        return Compilation.BYTES.counts(Math.max(
+                0, now.bytes() - Compilation.BYTES.of(baseline.figures().steady())));
     }
 
     private LimitCheck waivedIfFree(LimitCheck check) {
@@ -143,14 +189,19 @@ public final class CompiledChange {
     }
 
     /** Whether objects escape that did not, and a new refusal explains that. */
-    public boolean isCliff() {
+    private boolean isCliff() {
         return escapes() && !newRefusals().isEmpty();
     }
 
     /** Whether the compiled code has grown by clearly more than the counted bytes explain. */
     public boolean escapes() {
-        long compiled = now.bytes() - Compilation.BYTES.of(baseline.figures().steady());
-        long counted = cost.figures().steady().bytes() - baseline.asSaved().bytes();
+        // a cost that was accepted on another platform has no compiled bytes
+        return escapesSince(baseline.figures().steady()) && escapesSince(baseline.asSaved());
+    }
+
+    private boolean escapesSince(Counts before) {
+        long compiled = now.bytes() - Compilation.BYTES.of(before);
+        long counted = cost.figures().steady().bytes() - before.bytes();
         return compiled - Math.max(0, counted)
                 >= LEAST_ESCAPING_BYTES * cost.figures().messages();
     }

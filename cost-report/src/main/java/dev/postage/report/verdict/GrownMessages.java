@@ -25,8 +25,8 @@ public record GrownMessages(MetricId metric, List<Integer> messages, int worst, 
     private static final int MOST_FIRST_USES = 10;
 
     /**
-     * Compares each message with itself. Empty if none has grown beyond the limit, or if the others have saved most of
-     * that, as they do when a flush or the growth of an array falls on other messages.
+     * Compares each message with itself. Empty if none has grown beyond the limit, or if the others have saved that: a few of them
+     * most of it, as when a flush or the growth of an array moves, or all of them nearly all, as when work is batched.
      *
      * @param limit on growth
      * @param saved of as many messages as {@code steady}
@@ -40,6 +40,7 @@ public record GrownMessages(MetricId metric, List<Integer> messages, int worst, 
         List<Integer> grown = new ArrayList<>();
         long growth = 0;
         long savings = 0;
+        long largeSavings = 0;
         long largestSaving = 0;
         for (int message : comparable(limit.measure(), saved, steady)) {
             long before = saved.of(label, message);
@@ -49,10 +50,15 @@ public record GrownMessages(MetricId metric, List<Integer> messages, int worst, 
                 growth += now - before;
             }
             savings += Math.max(0, before - now);
+            if (before > now && !limit.permits(new Amount(now, 1), new Amount(before, 1))) {
+                largeSavings += before - now;
+            }
             largestSaving = Math.max(largestSaving, before - now);
         }
         // the measured messages may include one flush more than before
-        if (grown.isEmpty() || 2 * (savings + largestSaving) >= growth) {
+        boolean moved = 2 * (largeSavings + largestSaving) >= growth;
+        boolean batched = 10 * savings >= 9 * growth;
+        if (grown.isEmpty() || moved || batched) {
             return Optional.empty();
         }
         int worst = Collections.max(

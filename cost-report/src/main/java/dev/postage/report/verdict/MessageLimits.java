@@ -14,6 +14,7 @@ import dev.postage.report.runs.SteadyMessages;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Verdict.Obstacle;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -123,7 +124,7 @@ public final class MessageLimits {
     private static boolean replacesDefault(LimitCheck check) {
         Measure measure = check.limit().measure();
         return (measure.equals(Measure.steady(measure.id()))
-                        && (check.fails() || check.waiver().isPresent()))
+                        && (check.fails() || (check.waiver().isPresent() && !check.isWaivedBy(Waiver.INLINED))))
                 || (measure.equals(new Measure(Phase.MAX, measure.id()))
                         && check.limit().needsBaseline());
     }
@@ -139,6 +140,12 @@ public final class MessageLimits {
                                 && !check.limit().measure().isOfWholeRun()
                                 && check.limit().bound() instanceof Bound.Growth own) {
                             percent = percent.max(own.percent().multiply(TIMES_THE_MEAN));
+                        } else if (check.isWaivedBy(Waiver.INLINED)) {
+                            BigDecimal growth = Severity.factor(check.actual(), check.before())
+                                    .subtract(BigDecimal.ONE);
+                            percent = percent.max(growth.movePointRight(2)
+                                    .multiply(TIMES_THE_MEAN)
+                                    .setScale(0, RoundingMode.UP));
                         }
                     }
                     return new Limit(

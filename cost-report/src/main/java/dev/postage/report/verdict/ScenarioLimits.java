@@ -11,6 +11,7 @@ import dev.postage.report.runs.ServiceRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Chooses and checks the limits of one scenario.
@@ -41,12 +42,13 @@ record ScenarioLimits(
         List<LimitCheck> stated = stated(comparable, platform.map(ScenarioOnPlatform::share));
         List<LimitCheck> checks = stated;
         if (withDefaults && comparable.isPresent()) {
-            checks = new ArrayList<>(ComplexityLimits.withDefaults(stated, comparable.get(), cost));
-            checks.addAll(MessageLimits.brokenDefaults(stated, comparable.get(), cost));
             Optional<CompiledChange> compiled = CompiledChange.between(saved.orElseThrow(), cost);
-            if (compiled.isPresent()) {
-                checks = compiled.get().appliedTo(checks);
-            }
+            UnaryOperator<List<LimitCheck>> waived =
+                    some -> compiled.map(change -> change.waived(some)).orElse(some);
+            List<LimitCheck> means = waived.apply(stated);
+            checks = new ArrayList<>(ComplexityLimits.withDefaults(means, comparable.get(), cost));
+            checks.addAll(waived.apply(MessageLimits.brokenDefaults(means, comparable.get(), cost)));
+            compiled.flatMap(change -> change.breach(stated)).ifPresent(checks::add);
         }
         List<Measure> unknown = saved.isPresent() ? UnknownValues.of(saved.get(), cost, checks) : List.of();
         if (!unknown.isEmpty()) {

@@ -62,6 +62,11 @@ final class CompiledCodeIT {
         assertThat(run("check").ends(3).out())
                 .contains("Till.java:15", "this line allocates 16 bytes after compilation");
 
+        build(SOURCE.replace("/*HANDLE*/", "if (total < 45 * 5_000) last = new Coin(in.at);"));
+        assertThat(run("check --no-lines").ends(3).out())
+                .as("only early messages allocate")
+                .contains("2 objects instead of 1");
+
         build(SOURCE.replace("/*DIGIT*/", "total++;".repeat(50)));
         assertThat(run("check").ends(3).out())
                 .contains("Till.digit has grown past 325 bytes and is no longer inlined, so the Cursor of line 13");

@@ -51,6 +51,23 @@ final class CompiledChangeTest {
     }
 
     @Test
+    void objectsThatTheCompiledMessagesNeverAllocateAreNotWaived() throws Exception {
+        CompiledCode asBefore = compiled(till(1), 24).compiled().orElseThrow();
+
+        assertThat(broken(judge(baseline(), new Compilation.Known(asBefore).addedTo(Samples.cost("shop", till(2))))))
+                .containsExactly("blocks");
+    }
+
+    @Test
+    void twoObjectsInThePlaceOfOneAreNotWaived() throws Exception {
+        SampleProgram split = new SampleProgram()
+                .method(ADD.className(), ADD.name(), ADD.descriptor(), counts(120, 2, 64), counts(10_000, 2, 24))
+                .mix(mix(Shape.ORDINARY));
+
+        assertThat(broken(judge(baseline(), compiled(split, 24)))).containsExactly("blocks");
+    }
+
+    @Test
     void theUsersOwnLimitAndAStrictBaselineAreNeverWaived() throws Exception {
         assertThat(broken(judge(baseline(), compiled(till(2), 24), "objects<=+2%")))
                 .containsExactly("blocks");
@@ -165,7 +182,10 @@ final class CompiledChangeTest {
         Optional<List<Survivor>> survivors =
                 Optional.of(List.of(new Survivor("shop.Till", "add", 7, "byte[]", 1000 * bytes)));
         CompiledCode code = CompiledCode.of(1000 * bytes, Set.of(refusals), survivors, "0a1b2c3d", Set.of());
-        return new Compilation.Known(code).addedTo(Samples.cost("shop", program));
+        Cost counted = Samples.cost("shop", program);
+        return new Compilation.Known(
+                        code.withUnoptimisedBytes(counted.figures().steady().bytes()))
+                .addedTo(counted);
     }
 
     private static BaselineFile baseline(Refusal... refusals) throws RunException {

@@ -50,6 +50,16 @@ final class MessageLimitsTest {
     }
 
     @Test
+    void smallSavingsOnlyExcuseGrowthThatTheyNearlyEqual() throws Exception {
+        BaselineFile before = baseline(_ -> 0);
+
+        assertThat(broken(judge(before, message -> message < 5 ? 35_000 : -100)))
+                .containsExactly("max.instructions");
+        assertThat(broken(judge(before, message -> message < 5 ? 20_000 : -100)))
+                .isEmpty();
+    }
+
+    @Test
     void loadingAClassIsOneTimeWorkUnlessManyMessagesDoIt() throws Exception {
         Judge judge = new Judge(Optional.of(baseline(_ -> 0)), List.of());
         for (int messages : List.of(9, 10)) {

@@ -68,9 +68,10 @@ public final class CompiledNotes {
             return Optional.of(
                     "Compiled code was not measured, so the counts decide alone: " + PlainText.withFullStop(missing));
         }
-        // a failure on allocation says for each line what remains
-        List<MetricId> allocation = List.of(Metric.BLOCKS, Metric.BYTES, Compilation.BYTES);
-        if (details.compiledCode().isEmpty() || !Collections.disjoint(MetricFormatter.broken(measured), allocation)) {
+        // such a failure says more
+        List<MetricId> related =
+                List.of(Metric.BLOCKS, Metric.BYTES, Compilation.BYTES, Compilation.UNCOMPILED_METHODS);
+        if (details.compiledCode().isEmpty() || !Collections.disjoint(MetricFormatter.broken(measured), related)) {
             return Optional.empty();
         }
         CompiledDetails compiled = details.compiledCode().get();

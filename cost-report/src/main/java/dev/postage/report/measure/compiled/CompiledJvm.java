@@ -1,7 +1,9 @@
 package dev.postage.report.measure.compiled;
 
+import dev.postage.report.code.classes.ClassFile;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.PlainJvm;
 import dev.postage.report.launch.PlainRunner;
 import dev.postage.report.launch.ProbeJar;
 import dev.postage.report.launch.ScenarioPlan;
@@ -34,13 +36,16 @@ import javax.xml.stream.XMLStreamException;
  * compilation, so that the JVM makes the same decisions however busy the machine is.
  *
  * @param runner has a folder of its own
+ * @param marked the class that calls the probe
  */
-record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost) {
+record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost, ClassFile marked) {
     /** The compiler takes a method after 5,000 calls, and recompiles it after a few surprises. */
     private static final long LEAST_WINDOW = 10_000;
 
     /** Recording an allocation takes a few microseconds. */
     private static final long MOST_PROFILED_OBJECTS = 500_000;
+
+    private static final String INCOMPLETE = "its JVM ended without a complete result";
 
     private static final List<String> PROBE = List.of(
             CompiledProbe.class.getName(),
@@ -54,6 +59,9 @@ record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost) {
      * @param bytes a total over the messages of the steady cost
      */
     record Outcome(long bytes, Set<Refusal> refusals, Optional<List<Survivor>> survivors) {}
+
+    /** @param profiledBytes what the profiled messages allocated; negative if there is no profile */
+    private record Reading(long bytes, long profiledBytes) {}
 
     /** How many messages it handles: two windows, then those for the profile, and as many again for that to end in. */
     static long messages(Cost cost) {
@@ -69,30 +77,66 @@ record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost) {
     /**
      * Runs the JVM.
      *
-     * @param classFile the class of the marker, which calls the probe
      * @throws LaunchException if the program fails, or did not handle the messages as planned
      */
-    Outcome run(String className, byte[] classFile) throws LaunchException, InterruptedException {
+    Outcome run() throws LaunchException, InterruptedException {
         try {
-            writeSettings(className, classFile);
-            runner.run(plan, messages(cost), options());
-            return outcome();
+            Optional<Path> profiler = cost.figures().steady().blocks() <= MOST_PROFILED_OBJECTS
+                    ? AsyncProfilerLibrary.ofThisMachine().unpacked(runner.folder())
+                    : Optional.empty();
+            Reading reading = probed(
+                    profiler,
+                    List.of(
+                            "-XX:+UnlockDiagnosticVMOptions",
+                            "-XX:+LogCompilation",
+                            "-XX:LogFile=" + log(),
+                            // exact lines for the profiler, which is loaded when the code has been compiled
+                            "-XX:+DebugNonSafepoints",
+                            "--enable-native-access=ALL-UNNAMED"));
+            return new Outcome(
+                    reading.bytes,
+                    refusals(),
+                    reading.profiledBytes < 0 ? Optional.empty() : survivors(reading.profiledBytes));
         } catch (IOException | XMLStreamException _) {
-            throw new LaunchException("its JVM ended without a complete result");
+            throw new LaunchException(INCOMPLETE);
         } finally {
             // it has the program's command line
             TempFolder.removeAll(log());
         }
     }
 
-    private void writeSettings(String className, byte[] classFile) throws IOException, LaunchException {
-        Optional<Path> library = cost.figures().steady().blocks() <= MOST_PROFILED_OBJECTS
-                ? AsyncProfilerLibrary.ofThisMachine().unpacked(runner.folder())
-                : Optional.empty();
+    /**
+     * What the same messages allocate in a JVM that removes no object, as a total over the messages of the steady cost.
+     *
+     * @throws LaunchException as {@link #run}
+     */
+    long unoptimisedBytes() throws LaunchException, InterruptedException {
+        try {
+            return probed(Optional.empty(), PlainJvm.SHORT_LIVED).bytes;
+        } catch (IOException _) {
+            throw new LaunchException(INCOMPLETE);
+        }
+    }
+
+    private Reading probed(Optional<Path> profiler, List<String> flags)
+            throws IOException, LaunchException, InterruptedException {
+        writeSettings(profiler);
+        Files.deleteIfExists(file(CompiledProbe.RESULT));
+        List<String> options = options(flags);
+        try {
+            runner.run(plan, messages(cost), options);
+        } catch (LaunchException _) {
+            throw new LaunchException(
+                    "the program failed or timed out when it was given " + messages(cost) + " messages");
+        }
+        return reading();
+    }
+
+    private void writeSettings(Optional<Path> library) throws IOException {
         try (DataOutputStream out = new DataOutputStream(Files.newOutputStream(file(CompiledProbe.SETTINGS)))) {
-            out.writeUTF(className.replace('.', '/'));
-            out.writeInt(classFile.length);
-            out.write(classFile);
+            out.writeUTF(marked.name().replace('.', '/'));
+            out.writeInt(marked.bytes().length);
+            out.write(marked.bytes());
             out.writeLong(window(cost));
             out.writeLong(library.isPresent() ? cost.figures().messages() : 0);
             out.writeUTF(library.map(Path::toString).orElse(""));
@@ -100,18 +144,13 @@ record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost) {
         }
     }
 
-    private List<String> options() throws LaunchException {
+    private List<String> options(List<String> flags) throws LaunchException {
         List<String> options = new ArrayList<>(List.of(
                 "-Xbatch",
-                "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:+LogCompilation",
-                "-XX:LogFile=" + log(),
-                // exact lines for the profiler, which is loaded when the code has been compiled
-                "-XX:+DebugNonSafepoints",
-                "--enable-native-access=ALL-UNNAMED",
                 "-XX:CompileCommand=quiet",
                 // its rare branches would otherwise discard the compiled code of its caller
                 "-XX:CompileCommand=dontinline," + CompiledProbe.class.getName() + "::*"));
+        options.addAll(flags);
         // a JVM would choose its collector by the size of the machine
         if (plan.program().words().stream().noneMatch(word -> word.matches("-XX:\\+Use\\w+GC"))) {
             options.add("-XX:+UseG1GC");
@@ -120,7 +159,7 @@ record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost) {
         return options;
     }
 
-    private Outcome outcome() throws IOException, XMLStreamException, LaunchException {
+    private Reading reading() throws IOException, LaunchException {
         try (DataInputStream in = new DataInputStream(Files.newInputStream(file(CompiledProbe.RESULT)))) {
             long handled = in.readLong();
             // a loop passes its head once more when it ends
@@ -132,8 +171,7 @@ record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost) {
             }
             long bytes =
                     Math.ceilDiv(in.readLong(), window(cost) / cost.figures().messages());
-            long profiledBytes = in.readLong();
-            return new Outcome(bytes, refusals(), profiledBytes < 0 ? Optional.empty() : survivors(profiledBytes));
+            return new Reading(bytes, in.readLong());
         }
     }
 

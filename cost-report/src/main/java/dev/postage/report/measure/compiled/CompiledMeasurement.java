@@ -60,7 +60,7 @@ public record CompiledMeasurement(ScenarioRunner runner, ScenarioPlan plan, Judg
         if (!afresh && !limited && saved.isEmpty()) {
             return CompiledChange.couldWaive(judged)
                     ? Optional.of(
-                            new Compilation.Unknown(obstacle().orElse("the baseline has no such figure for this JDK")))
+                            new Compilation.Unknown(obstacle().orElse("the baseline has no figure to compare with")))
                     : Optional.empty();
         }
         return Optional.of(
@@ -119,27 +119,33 @@ public record CompiledMeasurement(ScenarioRunner runner, ScenarioPlan plan, Judg
             return new Compilation.Known(CompiledCode.unchanged(Compilation.BYTES.of(entry.asSaved()), saved.get()));
         }
         try {
-            CompiledJvm.Outcome outcome = run(classes);
+            CompiledJvm jvm = jvm(classes);
+            announce.accept(CompiledJvm.messages(cost));
+            CompiledJvm.Outcome outcome = jvm.run();
             Set<MethodKey> own = executed.stream()
                     .filter(OwnCode.of(cost.runs().fingerprint())::declares)
                     .collect(Collectors.toSet());
             Set<MethodKey> longMethods =
                     classes.longerThan(MethodLengths.LONGEST_INLINED, own).keySet();
+            CompiledCode code =
+                    CompiledCode.of(outcome.bytes(), outcome.refusals(), outcome.survivors(), digest, longMethods);
             return new Compilation.Known(
-                    CompiledCode.of(outcome.bytes(), outcome.refusals(), outcome.survivors(), digest, longMethods));
+                    CompiledChange.needsUnoptimisedBytes(judged, code.bytes())
+                            ? code.withUnoptimisedBytes(jvm.unoptimisedBytes())
+                            : code);
         } catch (LaunchException e) {
-            return new Compilation.Unknown(e.getMessage().lines().findFirst().orElseThrow());
+            return new Compilation.Unknown(e.getMessage());
         }
     }
 
-    private CompiledJvm.Outcome run(ClassFiles classes) throws LaunchException, InterruptedException {
+    private CompiledJvm jvm(ClassFiles classes) throws LaunchException {
         Optional<MessageMarker> marker = MessageMarker.of(plan.rules(), judged.cost());
         Optional<ClassFile> file = marker.flatMap(at -> classes.read(at.method().className()));
         if (file.isEmpty()) {
             throw new LaunchException("its messages do not begin in one known method. Name that with --delivery");
         }
-        announce.accept(CompiledJvm.messages(judged.cost()));
-        return new CompiledJvm(runner.uncounted(), plan, judged.cost())
-                .run(file.get().name(), marker.get().insertedInto(file.get().bytes()));
+        ClassFile marked =
+                ClassFile.of(marker.get().insertedInto(file.get().bytes())).orElseThrow();
+        return new CompiledJvm(runner.uncounted(), plan, judged.cost(), marked);
     }
 }

@@ -9,6 +9,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MessageCounts;
 import dev.postage.report.verdict.Bound;
+import dev.postage.report.verdict.CompiledChange;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.GrownLines;
 import dev.postage.report.verdict.Judged;
@@ -61,9 +62,17 @@ public record AcceptedGrowth(Map<String, Counts> causes, Optional<MessageCounts>
         for (LimitCheck check : Severity.ranked(breach.broken())) {
             addCauses(check, judged, baseline, causes);
         }
+        Counts compiled = CompiledChange.of(judged)
+                .map(CompiledChange::growth)
+                .orElse(Counts.ZERO)
+                .minus(sum(causes.values()))
+                .positivePart();
+        // without this, the compiled code would never again be the same as the baseline's
+        causes.merge(causes.keySet().iterator().next(), compiled, Counts::plus);
         Optional<MessageCounts> messages = MessageLimits.saved(baseline, judged.cost())
                 .map(saved -> MessageCosts.kept(judged.cost().messages().orElseThrow())
-                        .combine(saved, (now, before) -> now - before));
+                        .combine(saved, (now, before) -> now - before))
+                .map(growth -> AcceptedMessages.of(growth, breach.broken(), sum(causes.values())));
         return Optional.of(new AcceptedGrowth(causes, messages));
     }
 
@@ -75,13 +84,17 @@ public record AcceptedGrowth(Map<String, Counts> causes, Optional<MessageCounts>
         MetricId metric = check.metric();
         Map<String, Counts> byMethod = byMethod(judged, baseline, metric);
         if (check.limit().measure().isOfSomeMessages()) {
-            Culprits.of(judged).lines().stream()
+            List<String> named = Culprits.of(judged).lines().stream()
                     .map(GrownLines::causeOf)
                     .filter(byMethod::containsKey)
-                    .findFirst()
-                    .ifPresentOrElse(
-                            cause -> add(cause, byMethod.get(cause), judged, causes),
-                            () -> add(judged.scenario(), rest(judged, causes), judged, causes));
+                    .distinct()
+                    .toList();
+            named.stream()
+                    .filter(cause -> !causes.containsKey(cause))
+                    .forEach(cause -> add(cause, byMethod.get(cause), judged, causes));
+            if (named.isEmpty()) {
+                add(judged.scenario(), rest(judged, causes), judged, causes);
+            }
             return;
         }
         byMethod.forEach((cause, growth) -> {
