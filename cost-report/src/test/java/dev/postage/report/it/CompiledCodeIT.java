@@ -59,8 +59,7 @@ final class CompiledCodeIT {
         assertThat(run("check").ends(0).out()).contains("the JIT removes the new objects");
 
         build(SOURCE.replace("/*HANDLE*/", "last = new Coin(in.at);"));
-        assertThat(run("check").ends(3).out())
-                .contains("Till.java:15", "this line allocates 16 bytes after compilation");
+        assertThat(run("check").ends(3).out()).contains("Till.java:15", "(compiled: 16 bytes)");
 
         build(SOURCE.replace("/*HANDLE*/", "if (total < 45 * 5_000) last = new Coin(in.at);"));
         assertThat(run("check --no-lines").ends(3).out())

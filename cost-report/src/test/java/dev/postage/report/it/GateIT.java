@@ -106,12 +106,21 @@ final class GateIT {
                 .containsPattern(" \\+1\\.0 +\\+32\\.0 +\\+[0-9.]+ ns +" + Effort.class.getName() + "\\.handle");
         List<String> now = Files.readAllLines(file);
         assertThat(now).anyMatch(line -> line.matches("  steady \\S+ 2 64"));
-        // what one message costs, the run that is made of it, its work, the method, the type, and a digest
+        // what one message costs, the run that is made of it, its compiled code, work, method and type, and digests
         assertThat(now.stream()
                         .filter(line -> !before.contains(line))
                         .map(line ->
                                 line.strip().replaceFirst("^condition ", "").replaceFirst(" .*", "")))
-                .containsExactly("steady", "run", "work", "method", "type", "program.jdkClasses");
+                .containsExactly(
+                        "steady",
+                        "run",
+                        "metric",
+                        "work",
+                        "method",
+                        "type",
+                        "program.compiled",
+                        "program.compiled.survivors",
+                        "program.jdkClasses");
         TWO.get().judged(folder, "--baseline", "main").ends(0);
     }
 

@@ -30,7 +30,7 @@ final class SecondOpinionIT {
 
         assertThat(out)
                 .contains(
-                        "Summing.handle(Summing.java:28) allocates long[]: 80 bytes, 1 object, 3 instructions; this line allocates 80 bytes after compilation")
+                        "Summing.handle(Summing.java:28) allocates long[]: 80 bytes, 1 object, 3 instructions (compiled: 80 bytes)")
                 .containsPattern("allocates fewer bytes than were counted: .* instead of 112\\.")
                 .contains("That is no more than the limit on bytes allows.", "processor time, measured");
         Result report = ReportDocument.read(Files.readString(folder.resolve("result.json")))

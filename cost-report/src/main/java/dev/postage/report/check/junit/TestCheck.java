@@ -82,7 +82,10 @@ public record TestCheck(BaselinePolicy policy, Meter meter, ResultCache cache) {
         }
         TestOutcome outcome = policy.check(meter, obsolete);
         if (outcome.result() instanceof Judged alone && outcome.renamed().isEmpty()) {
-            if (outcome.saved().isPresent() && needsSharedTotals(shared.get(), alone.cost(), inputs.get())) {
+            // an accepted cost has a file too, but must leave the entry as it is
+            if (policy.saves(entry)
+                    && outcome.saved().isPresent()
+                    && needsSharedTotals(shared.get(), alone.cost(), inputs.get())) {
                 policy.saveSharedTotals(alone.cost(), shared.get(), meter);
             }
             remember(shared.get(), alone.cost(), obsolete, inputs.get());

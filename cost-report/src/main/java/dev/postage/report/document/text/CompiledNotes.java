@@ -12,6 +12,7 @@ import dev.postage.report.result.Result;
 import dev.postage.report.runs.CompiledCode.Refusal;
 import dev.postage.report.runs.CompiledCode.Survivor;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.LineCost;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -126,7 +127,14 @@ public final class CompiledNotes {
         return method.substring(method.lastIndexOf('.') + 1).replace('#', '.');
     }
 
-    /** What the compiler leaves of a line's allocations, as a clause; empty if it has none, or if that is unknown. */
+    /** What follows the cost of a line in a list, such as {@code (compiled: 24 bytes)}, with a space before it. */
+    public static String afterLine(Measured measured, LineCost line) {
+        return ofLine(measured, line.className(), line.line(), line.counts())
+                .map(left -> " (compiled: " + left + ")")
+                .orElse("");
+    }
+
+    /** What the compiler leaves of a line's allocations, such as {@code 24 bytes}; empty if it has none, or if that is unknown. */
     public static Optional<String> ofLine(Measured measured, String className, int line, Counts counted) {
         Optional<List<Survivor>> survivors =
                 measured.metricDetails().compiledCode().flatMap(CompiledDetails::survivors);
@@ -139,8 +147,7 @@ public final class CompiledNotes {
                 .sum();
         return Optional.of(
                 bytes == 0
-                        ? "the JIT removes what this line allocates"
-                        : "this line allocates " + Numbers.brief(new Amount(bytes, measured.messages()))
-                                + " bytes after compilation");
+                        ? "nothing"
+                        : MetricWords.counted(Numbers.brief(new Amount(bytes, measured.messages())), "bytes"));
     }
 }

@@ -115,11 +115,7 @@ record Blame(Measured measured, Culprits culprits) {
     private Text text(LineCost line) {
         Text text = Text.code(line.position())
                 .then(LineFormatter.afterPosition(measured, culprits, line)
-                        + (culprits.cold()
-                                ? ""
-                                : CompiledNotes.ofLine(measured, line.className(), line.line(), line.counts())
-                                        .map(clause -> "; " + clause)
-                                        .orElse("")));
+                        + (culprits.cold() ? "" : CompiledNotes.afterLine(measured, line)));
         return line.mostlyAt()
                 .map(other -> text.then(", mostly where ")
                         .thenCode(other.position())

@@ -96,9 +96,7 @@ public final class ExpensiveLines {
         String mainCost() {
             return LineFormatter.mainCost(line)
                     + shareOfTime(line, total(scenario))
-                    + CompiledNotes.ofLine(scenario, line.className(), line.line(), line.counts())
-                            .map(clause -> "; " + clause)
-                            .orElse("");
+                    + CompiledNotes.afterLine(scenario, line);
         }
     }
 

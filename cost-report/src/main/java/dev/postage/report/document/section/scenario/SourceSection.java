@@ -17,7 +17,6 @@ import dev.postage.report.document.section.table.ServiceRows;
 import dev.postage.report.document.text.CompiledNotes;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
-import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.Savings;
 import dev.postage.report.files.SourceText;
 import dev.postage.report.result.Measured;
@@ -199,8 +198,8 @@ public final class SourceSection {
             List<Text> notes = notes(subject, here, line.counts());
             subject.scenario()
                     .flatMap(scenario -> CompiledNotes.ofLine(scenario, method.className(), line.line(), line.counts()))
-                    .ifPresent(clause -> notes.add(
-                            Text.of(PlainText.capitalized(clause) + ".").in(Tone.FAINT)));
+                    .ifPresent(left -> notes.add(Text.of("After compilation, this line allocates " + left + ".")
+                            .in(Tone.FAINT)));
             rows.put(line.line(), new Listings.Row(line.line(), code, description, percent, numbers, notes));
         }
         return new Listings.Listing(
