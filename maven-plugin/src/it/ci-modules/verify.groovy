@@ -15,11 +15,11 @@ assert failure.contains('bytes<=40')
 assert failure.contains('objects<=1')
 assert failure.contains('A message costs more than its limit')
 assert text('target/postage/report.html').contains('112.0')
-// one entry for each of the three measurements: save, pass and fail
+// one entry for each of the five measurements: save, pass, fail, accept and the check after that
 def summary = text('shop/summary.md').readLines()
-assert summary.count { it =~ /<sub>Postage, / } == 3
+assert summary.count { it =~ /<sub>Postage, / } == 5
 
 assert text('shop/target/postage/row.html').contains('"shop.Till"')
 assert text('unknown.log').contains("No project in this build has a scenario named 'column'. Available scenarios: row (in shop).")
 
-assert text('accept.log') =~ /row +[\d.]+ +2\.0 +112\.0 .* pass/
+assert text('accept.log').contains('Postage-Accept: shop.Till#add up to 1 more objects')
