@@ -1,6 +1,5 @@
 package dev.postage.agent.instrument.rewrite;
 
-import dev.postage.agent.counts.MessageLog;
 import dev.postage.agent.instrument.classfile.OffsetIntMap;
 import dev.postage.agent.instrument.classfile.OffsetReader;
 import dev.postage.agent.instrument.plan.ClassContext;
@@ -89,7 +88,13 @@ public final class IterationVisitor extends MethodVisitor {
     /** Stack: unchanged. */
     private void report(int candidate, int offset) {
         CounterCalls.push(uncounted, candidate);
-        uncounted.visitLdcInsn(MessageLog.place(context.className(), plan.name(), plan.descriptor(), offset));
+        uncounted.visitLdcInsn(placeOf(offset));
         CounterCalls.call(uncounted, LOOP_FINDER, "iteration", "(ILjava/lang/String;)V");
+    }
+
+    /** As {@code MessageLog} has it. Using that class here would take hash codes that a JVM with cached classes keeps. */
+    private String placeOf(int offset) {
+        String method = plan.name().concat(".").concat(plan.descriptor());
+        return context.className().concat(".").concat(method).concat(".").concat(Integer.toString(offset));
     }
 }

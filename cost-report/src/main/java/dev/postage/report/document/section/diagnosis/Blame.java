@@ -115,12 +115,19 @@ record Blame(Measured measured, Culprits culprits) {
     private Text text(LineCost line) {
         Text text = Text.code(line.position())
                 .then(LineFormatter.afterPosition(measured, culprits, line)
-                        + (culprits.cold() ? "" : CompiledNotes.afterLine(measured, line)));
+                        + (isOfAllSteadyMessages() ? CompiledNotes.afterLine(measured, line) : ""));
         return line.mostlyAt()
                 .map(other -> text.then(", mostly where ")
                         .thenCode(other.position())
                         .then(other.description().isEmpty() ? " runs" : LineFormatter.description(other)))
                 .orElse(text);
+    }
+
+    /** The compiled bytes are a mean, which would not fit the amounts of the cold start or of a few messages. */
+    private boolean isOfAllSteadyMessages() {
+        return !culprits.cold()
+                && Breaches.ranked(measured).stream()
+                        .noneMatch(check -> check.limit().measure().isOfSomeMessages());
     }
 
     /** A long path keeps the methods next to the line, and the last two: the last is often a general JDK method. */
