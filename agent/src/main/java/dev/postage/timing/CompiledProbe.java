@@ -28,7 +28,7 @@ public final class CompiledProbe implements ClassFileTransformer, Runnable {
     /** The file in that folder that gets the result, in the order of {@link #run}. */
     public static final String RESULT = "result";
 
-    /** The JVM samples every allocation only after the buffer and the interval that it had chosen before are used up. */
+    /** The JVM samples every allocation only after its current buffer and sampling interval are used up. */
     private static final int FILLERS = 512;
 
     private static final int FILLER_BYTES = 1 << 16;

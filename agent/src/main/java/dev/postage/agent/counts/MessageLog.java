@@ -18,8 +18,8 @@ import java.util.TreeMap;
  * @param kinds for each message, the binary name of the class of the handler's argument; empty if it had none
  * @param columns for each metric that any message has, by label, its value for each message
  * @param loop the number of the guessed loop whose iterations these are; -1 if the handler was named
- * @param place where that loop is: its class's internal name, its method, that method's descriptor and the offset of its
- *     head, or 0 for the method's entry, with dots between them. It is empty if the handler was named
+ * @param place where that loop is: its class's internal name, its method, that method's descriptor and the offset of
+ *     its head, or 0 for the method's entry, with dots between them. It is empty if the handler was named
  */
 public record MessageLog(List<String> kinds, Map<String, long[]> columns, int loop, String place) {
     /** The label of the column that says how many classes each message was the first to use. */

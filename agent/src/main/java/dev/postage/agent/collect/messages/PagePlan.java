@@ -6,8 +6,8 @@ import dev.postage.agent.sites.MethodSite;
 import dev.postage.agent.sites.MetricSite;
 
 /**
- * Says which column each slot of a class's page adds to. Most methods run during startup alone, so a method's other slots
- * are only looked up, and only read, once its instructions have grown. Not thread-safe.
+ * Says which column each slot of a class's page adds to. Most methods run during startup alone, so a method's other
+ * slots are only looked up, and only read, once its instructions have grown. Not thread-safe.
  */
 final class PagePlan {
     private static final int NO_COLUMN = -1;
@@ -16,7 +16,7 @@ final class PagePlan {
     private final int number;
     private final ClassSites layout;
 
-    /** For each method, the slot of its instructions. The pages of types and items have none, and only repeat others. */
+    /** For each method, the slot of its instructions. The pages of types and items have no methods. */
     private final int[] instructionSlots;
 
     /** For each method, triples of a slot and up to two columns; null until it has run. */

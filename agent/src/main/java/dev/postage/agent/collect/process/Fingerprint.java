@@ -24,7 +24,10 @@ public final class Fingerprint {
         "java.vendor", "java.vm.name", "java.runtime.version", "os.arch", "os.name"
     };
 
-    /** Raise it when a change moves cold costs or estimates but keeps the version, so that older baselines get their allowance for that. */
+    /**
+     * Raise it when a change moves cold costs or estimates but keeps the version, so that older baselines get their
+     * allowance for that.
+     */
     private static final String REVISION = "+4";
 
     private final Instrumentation vm;

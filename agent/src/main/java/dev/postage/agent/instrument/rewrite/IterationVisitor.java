@@ -92,7 +92,7 @@ public final class IterationVisitor extends MethodVisitor {
         CounterCalls.call(uncounted, LOOP_FINDER, "iteration", "(ILjava/lang/String;)V");
     }
 
-    /** As {@code MessageLog} has it. Using that class here would take hash codes that a JVM with cached classes keeps. */
+    /** As {@code MessageLog} has it. Loading that class here would use up hash codes, unlike a cached run. */
     private String placeOf(int offset) {
         String method = plan.name().concat(".").concat(plan.descriptor());
         return context.className().concat(".").concat(method).concat(".").concat(Integer.toString(offset));
