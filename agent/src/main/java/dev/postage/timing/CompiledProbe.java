@@ -1,5 +1,6 @@
 package dev.postage.timing;
 
+import java.lang.instrument.UnmodifiableClassException;
 import com.sun.management.ThreadMXBean;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -58,7 +59,8 @@ public final class CompiledProbe implements ClassFileTransformer, Runnable {
     private CompiledProbe() {}
 
     /** Starts the probe with the {@link #SETTINGS} in this folder. */
-    public static void premain(String path, Instrumentation vm) throws IOException {
+    public static void premain(String path, Instrumentation vm)
+            throws IOException, ClassNotFoundException, UnmodifiableClassException {
         folder = new File(path);
         try (DataInputStream in = new DataInputStream(new FileInputStream(new File(folder, SETTINGS)))) {
             className = in.readUTF();
@@ -67,6 +69,7 @@ public final class CompiledProbe implements ClassFileTransformer, Runnable {
             profiled = in.readLong();
             library = in.readUTF();
             startCommand = in.readUTF();
+            ContactGuard.install(vm, in, folder);
         }
         // the first call links a native method, which allocates
         long unused = THREADS.getCurrentThreadAllocatedBytes();

@@ -1,5 +1,7 @@
 package dev.postage.report.it;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.DocumentException;
@@ -96,6 +98,34 @@ final class CompiledCodeIT {
                         .ends(4)
                         .out())
                 .contains("messages when it was asked for 22000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "java.nio.file.Files.writeString(java.nio.file.Path.of(\"touched\"), \"\");",
+        "new java.io.FileOutputStream(\"touched\").close();",
+        "new ProcessBuilder(\"touch\", \"touched\").start().waitFor();",
+        "new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress()).close();"
+    })
+    void aProgramIsStoppedBeforeALateContact(String contact) throws IOException {
+        build(late(contact));
+
+        assertThat(run("count --no-lines --limit *:compiled.bytes<=0" + PROGRAM).ends(4).out())
+                .contains("was stopped before it wrote a file");
+        assertThat(folder.resolve("touched")).doesNotExist();
+    }
+
+    @Test
+    void aLateTemporaryFileIsNoContact() throws IOException {
+        build(late("java.nio.file.Files.delete(java.nio.file.Files.createTempFile(null, null));"));
+
+        run("count --no-lines --limit *:compiled.bytes<=0" + PROGRAM).ends(0);
+    }
+
+    /** The source with a statement that only message 5,000 runs. */
+    private static String late(String statement) {
+        String call = "try { if (total == 45 * 5_000) " + statement + " } catch (Exception e) { System.exit(1); }";
+        return SOURCE.replace("handle(\"1234567890\");", "handle(\"1234567890\");" + call);
     }
 
     private CompiledDetails check(int exitCode) throws IOException, DocumentException {

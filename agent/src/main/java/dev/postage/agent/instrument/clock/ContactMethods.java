@@ -96,6 +96,10 @@ final class ContactMethods {
 
     private ContactMethods() {}
 
+    static List<Entry> all() {
+        return ALL;
+    }
+
     /** The entries for the methods of a class, by its internal name. */
     static List<Entry> of(String className) {
         List<Entry> entries = new ArrayList<>();

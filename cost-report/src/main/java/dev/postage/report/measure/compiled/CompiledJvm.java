@@ -1,5 +1,6 @@
 package dev.postage.report.measure.compiled;
 
+import dev.postage.timing.ContactGuard;
 import dev.postage.report.code.classes.ClassFile;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.launch.LaunchException;
@@ -48,8 +49,7 @@ record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost, ClassFile m
     private static final String INCOMPLETE = "its JVM ended without a complete result";
 
     private static final List<String> PROBE = List.of(
-            CompiledProbe.class.getName(),
-            "one.profiler.AsyncProfiler",
+            CompiledProbe.class.getName(), ContactGuard.class.getName(), "one.profiler.AsyncProfiler",
             "one.profiler.AsyncProfilerMXBean",
             "one.profiler.Counter");
 
@@ -126,8 +126,10 @@ record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost, ClassFile m
         try {
             runner.run(plan, messages(cost), options);
         } catch (LaunchException _) {
-            throw new LaunchException(
-                    "the program failed or timed out when it was given " + messages(cost) + " messages");
+            String event = Files.exists(file(ContactGuard.HALTED))
+                    ? "was stopped before it wrote a file or reached another process"
+                    : "failed or timed out";
+            throw new LaunchException("the program " + event + " when it was given " + messages(cost) + " messages");
         }
         return reading();
     }
@@ -141,6 +143,7 @@ record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost, ClassFile m
             out.writeLong(library.isPresent() ? cost.figures().messages() : 0);
             out.writeUTF(library.map(Path::toString).orElse(""));
             out.writeUTF("start,alloc=1,jfr," + AsyncProfilerLibrary.NO_SECRETS + ",file=" + recording());
+            GuardedJdk.write(runner.java().home(), out);
         }
     }
 
