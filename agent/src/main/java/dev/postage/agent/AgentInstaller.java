@@ -10,7 +10,6 @@ import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.boot.PostageHotSlots;
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostageJdkHooks;
-import dev.postage.agent.boot.PostageLongTests;
 import dev.postage.agent.boot.PostageLoopFinder;
 import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostagePathTracker;
@@ -134,7 +133,6 @@ final class AgentInstaller {
             PostageHotSlots.enable();
             if (options.methods().isPresent()) {
                 PostageMethodCosts.enable(options.byLine());
-                PostageLongTests.calls = options.unmetered();
                 PostageFastPath.off =
                         System.getProperty("postage.test.fastPath", "").equals("off");
             }

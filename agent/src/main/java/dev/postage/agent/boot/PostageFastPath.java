@@ -2,9 +2,9 @@ package dev.postage.agent.boot;
 
 import static dev.postage.agent.boot.PostageMethodMeter.CALL_SITE;
 import static dev.postage.agent.boot.PostageMethodMeter.FLAG_BITS;
-import static dev.postage.agent.boot.PostageMethodMeter.NOT_MAIN;
 import static dev.postage.agent.boot.PostageMethodMeter.ONE_TIME_STEPS_OF_FIRST_USE;
 import static dev.postage.agent.boot.PostageMethodMeter.OUTERMOST;
+import static dev.postage.agent.boot.PostageMethodMeter.SCAFFOLDING;
 import static dev.postage.agent.boot.PostageMethodMeter.TIMED;
 import static dev.postage.agent.boot.PostageMethodMeter.TOTALS;
 import static dev.postage.agent.boot.PostageMethodMeter.isExclusive;
@@ -25,7 +25,7 @@ import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
- * Meters the usual call, in which the main code calls the main code and returns. It has the same effect on a
+ * Meters the usual call, which leads from production work into the main code and returns. It has the same effect on a
  * {@link PostageMethodMeter} as {@link PostageMethodCosts}, which gets all other calls. Each method here decides that
  * first and then calls nothing, so that compiled code saves no registers.
  *
@@ -187,7 +187,7 @@ public final class PostageFastPath {
         return state.thread == Thread.currentThread() ? state.methodMeter : null;
     }
 
-    /** Whether a state is the current thread's, in one-time work or a long test. Any other work is given a meter. */
+    /** Whether a state is the current thread's, in one-time work. Any other work is given a meter. */
     @ForceInline
     private static boolean needsNoMeter(PostageThread state) {
         return state.methodMeter == null && state.sheet != null && state.thread == Thread.currentThread();
@@ -214,7 +214,7 @@ public final class PostageFastPath {
     @ForceInline
     private static boolean push(PostageMethodMeter meter, int classNumber, int number, int counted, int flags) {
         int row = meter != null && meter.leaf == 0 ? meter.find(classNumber, number) : 0;
-        if (row == 0 || meter.top + 1 == meter.stack.length || meter.callsLeft < 0) {
+        if (row == 0 || meter.top + 1 == meter.stack.length) {
             return false;
         }
         int caller = meter.top;
@@ -232,7 +232,7 @@ public final class PostageFastPath {
         meter.cells[row + counted] += outermost;
         meter.stack[caller + 1] = row << FLAG_BITS | flags | outermost * OUTERMOST;
         meter.top = caller + 1;
-        meter.callsLeft--;
+        meter.message += caller == meter.otherFrames ? 1 : 0;
 
         return true;
     }
@@ -251,7 +251,7 @@ public final class PostageFastPath {
         int frame = meter.stack[caller + 1];
         int row = frame >> FLAG_BITS;
         if (meter.keys[row / WIDTH] != ((long) classNumber << Integer.SIZE | number)
-                || (meter.stack[caller] & (NOT_MAIN | TIMED)) != 0) {
+                || (meter.stack[caller] & (SCAFFOLDING | TIMED)) != 0) {
             return false;
         }
 

@@ -5,7 +5,7 @@ import jdk.internal.vm.annotation.Stable;
 
 /**
  * Reports the project's methods, and all counted work, to the current thread's {@link PostageMethodMeter}. A thread has
- * none during one-time work, while it is muted, and in the rest of a {@linkplain PostageLongTests long test}.
+ * none during one-time work, and while it is muted.
  */
 public final class PostageMethodCosts {
     /** Whether this JVM has meters at all. */
@@ -111,7 +111,7 @@ public final class PostageMethodCosts {
     private static void enter(int classNumber, int number, String name, int counted, String family) {
         PostageThread state = PostageThreads.current();
         PostageMethodMeter meter = state.methodMeter == null ? startBackground(state) : state.methodMeter;
-        if (meter != null && (meter.callsLeft >= 0 || !PostageLongTests.dropsMeter(state, classNumber))) {
+        if (meter != null) {
             boolean fromScaffolding = meter.paused;
             if (family == null) {
                 meter.enter(classNumber, number, name, counted, 0);

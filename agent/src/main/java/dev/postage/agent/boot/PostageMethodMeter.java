@@ -57,7 +57,7 @@ public final class PostageMethodMeter extends PostageMethodRows {
     public int top;
 
     /** How many of them are not the main code's. */
-    private int otherFrames;
+    int otherFrames;
 
     /** Grows with each outermost call of the main code, and with each turn of another thread's loop. */
     long message;
@@ -81,9 +81,6 @@ public final class PostageMethodMeter extends PostageMethodRows {
     /** The row of the leaf that is running. Otherwise 0 if the fast path is open, or {@link #SLOW}. */
     int leaf = SLOW;
 
-    /** Negative once its test is {@linkplain PostageLongTests long}. */
-    long callsLeft = PostageLongTests.calls;
-
     private long compilingBefore;
 
     /** The running totals from {@link #LEFT_OUT} on. */
@@ -106,7 +103,6 @@ public final class PostageMethodMeter extends PostageMethodRows {
         locks = null;
         paused = false;
         framesWithRare = 0;
-        callsLeft = PostageLongTests.calls;
     }
 
     /** @param counted the column that counts the entry */
@@ -177,7 +173,6 @@ public final class PostageMethodMeter extends PostageMethodRows {
         }
         starts[top * TOTALS + STOPWATCH] -= instructions;
         afterMock = -1;
-        callsLeft--;
         cells[row + DEPTH]++;
         stack[++top] = row << FLAG_BITS | flags | (outermost ? OUTERMOST : 0);
         chooseNextPath();
@@ -216,8 +211,8 @@ public final class PostageMethodMeter extends PostageMethodRows {
         chooseNextPath();
     }
 
-    private void chooseNextPath() {
-        leaf = top > 0 && !topHas(NOT_MAIN | TIMED) && afterMock < 0 && !PostageFastPath.off ? 0 : SLOW;
+    void chooseNextPath() {
+        leaf = top > 0 && !topHas(SCAFFOLDING | TIMED) && afterMock < 0 && !PostageFastPath.off ? 0 : SLOW;
     }
 
     void mockReturned() {
@@ -324,7 +319,6 @@ public final class PostageMethodMeter extends PostageMethodRows {
             noteTotals(0);
         }
         paused = !paused;
-        callsLeft -= PostageLongTests.CALLS_PER_PAUSE;
         leaf = SLOW;
     }
 

@@ -12,6 +12,8 @@ import jdk.internal.vm.annotation.DontInline;
 public final class PostageScaffolding {
     static final int FRAME = PostageMethodMeter.NOT_MAIN | PostageMethodMeter.SCAFFOLDING;
 
+    private static final long UNSIGNED = 0xFFFFFFFFL;
+
     private PostageScaffolding() {}
 
     /** A method of the scaffolding begins. */
@@ -56,8 +58,6 @@ public final class PostageScaffolding {
         if (state.methodMeter != null) {
             state.methodMeter.addRare(PostageMethodMeter.MOCK_CALLS, 1);
             PostageReads.happens(PostageReads.MOCK);
-        } else if (state.sheet != null) {
-            state.sheet.unmeteredMockCalls++;
         }
     }
 
@@ -65,9 +65,13 @@ public final class PostageScaffolding {
     @DontInline
     public static void callsLibrary() {
         PostageThread state = PostageThreads.current();
-        if (state.methodMeter != null) {
+        PostageMethodMeter meter = state.methodMeter;
+        if (meter != null) {
             PostageRepeats.changes(PostageRepeats.BARRIER);
-            setScaffolding(state, state.setUp != null && !state.methodMeter.hasMainFrames());
+            boolean prepares = state.setUp != null && !meter.hasMainFrames();
+            if (prepares || meter.topHas(PostageMethodMeter.SCAFFOLDING)) {
+                setScaffolding(state, prepares);
+            }
         }
     }
 
@@ -89,10 +93,28 @@ public final class PostageScaffolding {
         }
     }
 
+    /**
+     * Adds the instructions of a test's loop to the scaffolding, as an unsigned amount. Such a loop does not
+     * {@linkplain #resumes resume} after each call of the main code, since two swaps take far longer than a small call.
+     */
+    @DontInline
+    public static void count(int amount, int classNumber, int slot) {
+        PostageThread state = PostageThreads.current();
+        PostageMethodMeter meter = state.methodMeter;
+        PostageSheet sheet = state.sheet;
+        if (meter != null && sheet != null && sheet != sheet.scaffolding && !meter.hasMainFrames()) {
+            PostagePages.marked(sheet.scaffolding.page(classNumber), slot)[slot] += amount & UNSIGNED;
+        } else {
+            resumes();
+            PostageCounters.add(amount, classNumber, slot);
+        }
+    }
+
     private static void setScaffolding(PostageThread state, boolean value) {
         if (state.methodMeter.topHas(PostageMethodMeter.NOT_MAIN)) {
             state.methodMeter.setFlag(PostageMethodMeter.SCAFFOLDING, value);
             follow(state);
+            state.methodMeter.chooseNextPath();
         }
     }
 
@@ -105,6 +127,7 @@ public final class PostageScaffolding {
             int row = meter.rowFor(classNumber, number, "");
             if (meter.cells[row + PostageMethodMeter.CALLS]++ == 0 && meter.paused) {
                 meter.push(row, PostageMethodMeter.NOT_MAIN);
+                follow(state);
                 callsLibrary();
             }
         }

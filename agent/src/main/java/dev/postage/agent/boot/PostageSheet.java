@@ -33,9 +33,6 @@ public final class PostageSheet {
     /** The meter that this sheet brings along; null until it is needed. */
     public PostageMethodMeter ownMeter;
 
-    /** How many calls mocks have answered while it had no meter. */
-    public long unmeteredMockCalls;
-
     public PostageSheet(boolean separatesOneTime) {
         oneTime = separatesOneTime ? new PostageSheet(false) : this;
         production = this;

@@ -66,12 +66,6 @@ public record InclusiveCost(MethodName method, long entries, long instructions, 
     /** The different locks that were older than the call, which here takes the place of a message. */
     public static final String SHARED_LOCKS = "locks.shared";
 
-    /**
-     * Stands for all methods in the runs of a test that went on without totalling them. Its entries are those runs,
-     * whose scaffolding is only known in part. Its only event is {@link #MOCK_CALLS}.
-     */
-    public static final MethodName UNMETERED = new MethodName("", "<unmetered>", "");
-
     public InclusiveCost {
         events = Map.copyOf(events);
     }

@@ -59,7 +59,6 @@ import java.util.regex.Pattern;
  * @param methods the names of the changed source files, if the project's methods are totalled with their callees
  * @param byLine whether every call in them gets its own cost too, without that of the project's other code
  * @param scaffolding the absolute paths of the folders and jars of other modules that only the tests depend on
- * @param unmetered after how many calls a test that has run no changed file continues without totalling its methods
  * @param progress the file that names the running test; empty if nobody will read it
  * @param messages what is measured of single messages
  */
@@ -102,7 +101,6 @@ public record AgentOptions(
         Optional<Set<String>> methods,
         boolean byLine,
         List<String> scaffolding,
-        long unmetered,
         Optional<Path> progress,
         MessageOptions messages) {
 

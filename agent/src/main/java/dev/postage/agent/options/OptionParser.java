@@ -24,7 +24,7 @@ final class OptionParser {
             "valid keys are out (required), delivery, test, apart, requests, own, snapshots, inside, "
                     + "expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, "
                     + "scaffolding, warmup, iterations, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
-                    + "unmetered, progress, messages, only, loop, loops, peak, contacts, isolated and hold";
+                    + "progress, messages, only, loop, loops, peak, contacts, isolated and hold";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -60,7 +60,6 @@ final class OptionParser {
     private boolean longTimeouts;
     private boolean fixedSeeds;
     private boolean skipsFailures;
-    private long unmetered = Long.MAX_VALUE;
     private Optional<Path> progress = Optional.empty();
     private String peak = "";
     private Optional<Path> messageLog = Optional.empty();
@@ -132,7 +131,6 @@ final class OptionParser {
             case "timeouts" -> longTimeouts = OptionValues.choice(key, value, "long", "usual");
             case "seeds" -> fixedSeeds = OptionValues.choice(key, value, "fixed", "usual");
             case "failures" -> skipsFailures = OptionValues.choice(key, value, "skip", "count");
-            case "unmetered" -> unmetered = OptionValues.number(key, value);
             case "progress" -> progress = Optional.of(OptionValues.path(key, CountsFileLock.unusedName(value)));
             case "peak" -> peak = value;
             case "messages" -> messageLog = Optional.of(OptionValues.path(key, value));
@@ -222,7 +220,6 @@ final class OptionParser {
                 !methodsGiven && separately && !pinned && runsTests() ? Optional.of(Set.of()) : methods,
                 byLine,
                 List.copyOf(scaffolding),
-                unmetered,
                 progress,
                 new MessageOptions(
                         messageLog,

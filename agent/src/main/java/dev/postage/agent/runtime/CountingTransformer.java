@@ -1,6 +1,5 @@
 package dev.postage.agent.runtime;
 
-import dev.postage.agent.boot.PostageLongTests;
 import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageRepeats;
@@ -117,9 +116,6 @@ public final class CountingTransformer implements ClassFileTransformer {
         PostagePages.reserve(number, type.extent().slots());
         if (PostageMethodCosts.on) {
             MethodMeters.describe(number, type.sites().sites(), byCall);
-        }
-        if (byCall) {
-            PostageLongTests.hasChanged(number);
         }
     }
 

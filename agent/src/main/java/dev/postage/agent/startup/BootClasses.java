@@ -74,7 +74,6 @@ public final class BootClasses {
         early("PostageMessages"),
         early("PostageLoopFinder"),
         early("PostageInvocations"),
-        early("PostageLongTests"),
         early("PostageSeeds"),
         early("PostageUncounted"),
         early("PostagePaths"),

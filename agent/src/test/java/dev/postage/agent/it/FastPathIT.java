@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.InclusiveCost;
-import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import java.io.File;
 import java.io.IOException;
@@ -19,7 +18,6 @@ import java.util.TreeMap;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,52 +52,19 @@ class FastPathIT {
         assertThat(fast.get("fails get(I)I").events()).containsEntry(InclusiveCost.THROWN, 1_111L);
     }
 
-    @Test
-    void aLongTestKeepsItsExactTotalsAndTheCodeThatItRan() throws IOException {
-        RawCounts metered = run("on", "on", "");
-        RawCounts unmetered = run("on", "on", ",unmetered=3000");
-
-        assertThat(ownTotals(unmetered)).isEqualTo(ownTotals(metered));
-        assertThat(costs(unmetered))
-                .containsKeys("scans <unmetered>", "callsLeavesItself <unmetered>", "fails <unmetered>")
-                .doesNotContainKey("scans get(I)I")
-                .containsEntry("overflows triangle(I)J", costs(metered).get("overflows triangle(I)J"));
-    }
-
-    @Test
-    void aLongTestThatRunsAChangedFileKeepsItsMeter() throws IOException {
-        assertThat(costs(run("changed-files", "on", ",unmetered=3000"))).isEqualTo(costs("changed-files", "on"));
-    }
-
-    /** By test, its instructions and objects without one-time work, and what each method cost by itself. */
-    private static Map<String, List<Long>> ownTotals(RawCounts counts) {
-        CodeCounts code = counts.code().orElseThrow();
-        Map<String, List<Long>> totals = new TreeMap<>();
-        for (int i = 0; i < counts.points().size(); i++) {
-            String test = counts.points().get(i).method().name();
-            PointCounts.Cost all = counts.points().get(i).first();
-            PointCounts.Cost oneTime = code.points().get(i).firstOneTime();
-            totals.put(test, List.of(all.instructions() - oneTime.instructions(), all.blocks() - oneTime.blocks()));
-            for (CodeCounts.Use use : code.points().get(i).uses()) {
-                totals.put(test + " " + code.units().get(use.unit()), List.of(use.instructions(), use.blocks()));
-            }
-        }
-        return totals;
-    }
-
     private static Map<String, InclusiveCost> costs(String methods, String fastPath) throws IOException {
-        return costs(run(methods, fastPath, ""));
+        return costs(run(methods, fastPath));
     }
 
-    private static RawCounts run(String methods, String fastPath, String options) throws IOException {
-        List<String> key = List.of(methods, fastPath, options);
+    private static RawCounts run(String methods, String fastPath) throws IOException {
+        List<String> key = List.of(methods, fastPath);
         if (!RUNS.containsKey(key)) {
-            RUNS.put(key, count(methods, fastPath, options));
+            RUNS.put(key, count(methods, fastPath));
         }
         return RUNS.get(key);
     }
 
-    private static RawCounts count(String methods, String fastPath, String options) throws IOException {
+    private static RawCounts count(String methods, String fastPath) throws IOException {
         Path out = Files.createTempDirectory(folder, "run").resolve("grid.counts");
         String option =
                 methods.equals("changed-files") ? folder.resolve(methods).toString() : methods;
@@ -112,8 +77,8 @@ class FastPathIT {
                 "-Xlog:disable",
                 "-Xmx2g",
                 "-Dpostage.test.fastPath=" + fastPath,
-                "-javaagent:%s=out=%s,%s,methods=%s,test=@grid.GridTest$Case%s"
-                        .formatted(ChildRun.AGENT, out, GrowingCache.option(TestJdk.tested()), option, options),
+                "-javaagent:%s=out=%s,%s,methods=%s,test=@grid.GridTest$Case"
+                        .formatted(ChildRun.AGENT, out, GrowingCache.option(TestJdk.tested()), option),
                 "-cp",
                 folder.resolve("test-classes") + File.pathSeparator + folder.resolve("classes"),
                 "grid.GridTest");

@@ -61,7 +61,6 @@ public final class MethodMeters {
     private static final String PATTERN = "java.util.regex.Pattern";
     private static final int COLUMN_BITS = 5;
     private static final int ROW_BITS = 24;
-    private static final int UNMETERED_ID = 0;
     private static final byte IGNORED = -1;
     private static final byte[] COLUMN_OF_METRIC = new byte[BuiltInMetric.COUNT];
 
@@ -76,7 +75,7 @@ public final class MethodMeters {
     private final Map<Long, Integer> ids = new HashMap<>();
 
     /** By ID. */
-    private final List<MethodName> names = new ArrayList<>(List.of(InclusiveCost.UNMETERED));
+    private final List<MethodName> names = new ArrayList<>();
 
     /** By ID, the calls in the rows that were too cheap to keep. */
     private long[] freeCalls = {};
@@ -134,20 +133,11 @@ public final class MethodMeters {
         sheet.ownMeter.ofSlice = slice;
         sheet.meter = outer == null || (slice && outer.ofSlice) ? sheet.ownMeter : outer;
         sheet.outerFrames = sheet.meter.top;
-        sheet.unmeteredMockCalls = 0;
     }
 
     /** The rows that have ended in a sheet's own meter. Its thread may be waiting in the others. */
     CodeUse read(PostageSheet sheet) {
         PostageMethodMeter meter = sheet.ownMeter;
-        if (meter != null && sheet.meter == null) {
-            long[] row = new long[PostageMethodMeter.WIDTH];
-            row[PostageMethodMeter.CALLS] = 1;
-            row[PostageMethodMeter.MOCK_CALLS] = sheet.unmeteredMockCalls;
-            CodeUse.Builder unmetered = new CodeUse.Builder();
-            add(unmetered, UNMETERED_ID << COLUMN_BITS, row);
-            return unmetered.build();
-        }
         return meter == null || meter.rows == 1 ? CodeUse.NONE : read(meter, meter.cells);
     }
 

@@ -118,7 +118,8 @@ public final class CounterCalls {
         if (plan.buffered()) {
             mv.visitVarInsn(Opcodes.ILOAD, plan.countLocal()); // int
             slot(mv, NO_PAGE, plan.slot()); // int, class, slot
-            call(mv, COUNTERS, "add", "(III)V"); // (empty)
+            boolean late = plan.callbacks().resumesLate();
+            call(mv, late ? MeteredClass.SCAFFOLDING : COUNTERS, late ? "count" : "add", "(III)V"); // (empty)
             return;
         }
         slot(mv, plan.pageLocal(), plan.slot()); // page, slot

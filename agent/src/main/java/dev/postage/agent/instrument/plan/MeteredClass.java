@@ -227,11 +227,19 @@ public final class MeteredClass {
             boolean forwards = Scaffolding.mayForward(owner);
             if (forwards || (!owner.equals(plan.className()) && Scaffolding.mayRunProduction(owner, isStatic))) {
                 CounterCalls.call(mv, SCAFFOLDING, forwards ? "mayForward" : "callsLibrary", "()V");
-                afterCall = "resumes";
-            } else if (plan.facts().handlers > 0) {
-                // the previous call may have thrown
+                afterCall = resumesLate() ? "" : "resumes";
+            } else if (plan.facts().handlers > 0 || resumesLate()) {
+                // the previous call may have thrown, or may not have resumed
                 CounterCalls.call(mv, SCAFFOLDING, "resumes", "()V");
             }
+        }
+
+        /** Whether it is test code with a loop, which only goes back into scaffolding when it has work to count there. */
+        boolean resumesLate() {
+            return detail == Detail.TESTS
+                    && plan.buffered()
+                    && !plan.constructor()
+                    && !plan.facts().callingLoops.isEmpty();
         }
 
         void afterCall(MethodVisitor mv) {

@@ -186,6 +186,18 @@ public final class MethodCallbacks {
         }
     }
 
+    /** Whether its instructions must go to the scaffolding, although the thread may count elsewhere. */
+    boolean resumesLate() {
+        return meter.isPresent() && meter.get().resumesLate();
+    }
+
+    /** Emits what a test's loop needs before it allocates, locks or returns. */
+    public void resumeScaffolding(MethodVisitor mv) {
+        if (resumesLate()) {
+            CounterCalls.call(mv, MeteredClass.SCAFFOLDING, "resumes", "()V");
+        }
+    }
+
     /** Meters the next call too, if the site is a call. */
     public void meterCall(SourceSite site) {
         if (meter.isPresent() && !site.callee().isEmpty()) {

@@ -119,6 +119,9 @@ public final class CountingMethodVisitor extends MethodVisitor {
         if (MethodFacts.endsLeaf(opcode)) {
             plan.callbacks().interruptLeaf(mv);
         }
+        if (MethodFacts.endsLeaf(opcode) && opcode > Opcodes.INVOKEDYNAMIC) {
+            plan.callbacks().resumeScaffolding(mv);
+        }
         metrics.beforeInstruction(opcode);
     }
 
@@ -128,6 +131,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
     }
 
     private void leave() {
+        plan.callbacks().resumeScaffolding(mv);
         metrics.onExit(false);
         paths.leave();
         count.flushAtReturn();
