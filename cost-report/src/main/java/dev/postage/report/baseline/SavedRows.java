@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -38,6 +39,23 @@ public record SavedRows(
                 rekeyed(details, entryNames),
                 new Drift(lines),
                 duplicates.stream().map(entryNames).collect(Collectors.toSet()));
+    }
+
+    SavedRows withOnly(Predicate<String> names) {
+        SortedMap<String, Recorded> entries = new TreeMap<>(file.scenarios());
+        entries.keySet().removeIf(names.negate());
+        Map<String, SavedSuite.Details> known = new HashMap<>(details);
+        known.keySet().removeIf(names.negate());
+        return new SavedRows(new BaselineFile(file.name(), true, entries), known, drift, duplicates);
+    }
+
+    /** A copy in which the other entries replace their namesakes. */
+    SavedRows plus(SavedRows other) {
+        SortedMap<String, Recorded> entries = new TreeMap<>(file.scenarios());
+        entries.putAll(other.file.scenarios());
+        Map<String, SavedSuite.Details> known = new HashMap<>(details);
+        known.putAll(other.details);
+        return new SavedRows(new BaselineFile(file.name(), true, entries), known, drift, duplicates);
     }
 
     private static <T> SortedMap<String, T> rekeyed(Map<String, T> values, UnaryOperator<String> newKey) {

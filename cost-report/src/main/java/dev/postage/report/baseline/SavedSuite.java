@@ -168,6 +168,11 @@ public record SavedSuite(SavedRows rows, SavedCode code, boolean strict, Optiona
         return new SavedSuite(rows.renamed(name, entry, UnaryOperator.identity()), code, strict, outside);
     }
 
+    /** A copy with only the entries that have such a name, and so without the totals of a whole run. */
+    public SavedSuite withOnly(Predicate<String> names) {
+        return new SavedSuite(rows.withOnly(names), code, strict, Optional.empty());
+    }
+
     /** The name of each of its tests, by that name followed by its descriptor. */
     public Map<String, String> testNames() {
         return file().scenarios().keySet().stream()

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Stores the costs of tests and listeners in an ordinary {@link BaselineFile}. A test has one entry for its first runs and, if
@@ -38,6 +39,20 @@ public final class SuiteBaseline {
     /** What a first {@link #save} of these complete counts would record, without any file. */
     public static SavedSuite of(SuiteCost suite) {
         return new SuiteUpdate(empty(UNNAMED), suite, Renewal.complete(false).with(suite.outside())).result();
+    }
+
+    /**
+     * Such content after a change that only the rows of this suite have run.
+     *
+     * @param kept chooses the earlier entries whose tests still exist
+     */
+    public static SavedSuite updated(SavedSuite earlier, Predicate<String> kept, SuiteCost suite) {
+        SavedCode code = earlier.code()
+                .updatedBy(suite.code(), Optional.of(SuiteCost.methodWork(suite.tests())))
+                .completedBy(suite.code(), earlier.code(), /* allRan= */ false)
+                .with(earlier.code().inventory().resources());
+        SavedRows rows = earlier.rows().withOnly(kept).plus(of(suite).rows());
+        return new SavedSuite(rows, code, earlier.strict(), earlier.outside());
     }
 
     private static SavedSuite empty(String name) {

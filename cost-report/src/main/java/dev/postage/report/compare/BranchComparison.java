@@ -109,12 +109,12 @@ record BranchComparison(SideMeter meter, CommitOptions options, List<Path> outpu
         boolean becomesBase =
                 new BuildEvent(console.environment()).pullRequest().isEmpty();
         // limits, the strict gate and hot methods also judge small growth in code that has not changed
-        boolean totalsSuffice = options.checks().limits().isEmpty()
+        boolean judgesOnlyChange = options.checks().limits().isEmpty()
                 && !options.checks().strict()
                 && options.checks().hot().isEmpty()
                 && !HotMethodSelection.anyDirectiveIn(repository, now)
                 && !HotMethodSelection.anyDirectiveIn(repository, base);
-        TestComparison.Branch branch = new TestComparison.Branch(base, now, changes, becomesBase, totalsSuffice);
+        TestComparison.Branch branch = new TestComparison.Branch(base, now, changes, becomesBase, judgesOnlyChange);
         CommitComparison comparison =
                 new CommitComparison(new TestComparison(checkout, branch, options, cache, folder, own), findings);
         // the notes on the base come first, because a failure has room for only a few notes

@@ -1,9 +1,12 @@
 package dev.postage.report.compare;
 
 import dev.postage.report.compare.builds.Checkout;
+import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.cache.SuiteCache;
 import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.selection.TestReach;
 import dev.postage.report.compare.suites.CountedSuites;
+import dev.postage.report.compare.suites.PartialRun;
 import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.launch.LaunchException;
@@ -16,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The counts of a branch's two commits in the cache, where they are filed under the libraries that they ran with. */
-record CachedCounts(Checkout checkout, TestComparison.Branch branch, SuiteCache cache) {
+record CachedCounts(Checkout checkout, TestComparison.Branch branch, CommitOptions options, SuiteCache cache) {
 
     /**
      * The base's counts, if the cache has some that can be compared with these. If the libraries have changed, this
@@ -33,10 +36,37 @@ record CachedCounts(Checkout checkout, TestComparison.Branch branch, SuiteCache 
         return cache.find(base, checkout.description(), libraries(base), now);
     }
 
+    /** Saves the counts of all tests of a commit, which must be checked out. */
     SavedSuites save(Commit commit, CountedSuites counted) throws LaunchException, IOException, InterruptedException {
         SavedSuites saved = SavedSuites.of(counted, checkout.mappings(commit));
-        cache.add(commit, checkout.description(), libraries(commit), counted, saved);
+        if (add(commit, counted, saved)
+                && TestReach.isUsefulFor(counted.suites().values())) {
+            cache.addReach(commit, request(), counted.reach(TestReach.NONE));
+        }
         return saved;
+    }
+
+    /** Saves the working tree, with the base's rows for the tests that its change has not reached. */
+    void carryForward(PartialRun run) throws LaunchException, IOException, InterruptedException {
+        if (add(branch.now(), run.now(), run.carriedForward(checkout.mappings(branch.now())))) {
+            cache.addReach(branch.now(), request(), run.now().reach(run.choice().base()));
+        }
+    }
+
+    /** Returns whether the cache now has all tests of the commit. */
+    private boolean add(Commit commit, CountedSuites counted, SavedSuites saved)
+            throws LaunchException, IOException, InterruptedException {
+        return cache.add(commit, checkout.description(), libraries(commit), counted, saved)
+                && counted.build().unreached().isEmpty()
+                && options.shard().isEmpty();
+    }
+
+    Optional<TestReach> reachOfBase() throws LaunchException, IOException, InterruptedException {
+        return cache.findReach(branch.base(), request());
+    }
+
+    private String request() {
+        return options.build().arguments() + (options.build().inPlace() ? " in place" : "");
     }
 
     /** Whether the two commits differ in their libraries. */

@@ -13,7 +13,7 @@ import dev.postage.report.compare.scenarios.ProjectBenchmarks;
 import dev.postage.report.compare.scenarios.ProjectScenarios;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.sides.SideMeter;
-import dev.postage.report.compare.suites.CountedSuites;
+import dev.postage.report.compare.sides.TestFindings;
 import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
 import dev.postage.report.config.ConfigurationException;
@@ -63,7 +63,7 @@ final class CommitComparison {
     private final Findings findings;
     private final List<ScopedLimit> limits = new ArrayList<>();
     private List<String> unmatchedLimits;
-    private Optional<CountedSuites> suites = Optional.empty();
+    private Optional<WorkingTreeCount.Counted> suites = Optional.empty();
     private Optional<SavedSuites> baseSuites = Optional.empty();
     private Optional<MethodComparison> methods = Optional.empty();
 
@@ -97,9 +97,12 @@ final class CommitComparison {
                 return measure(meter, setupHelp);
             } catch (LaunchException unmeasured) {
                 boolean red = tests.own().filter(build -> !build.passed()).isPresent();
-                if (red || !new ReadComparison(checkout, base, now, options).addWithoutTests(findings, unmeasured)) {
+                if (red || findings.hasReports()) {
                     throw unmeasured;
                 }
+                findings.setTests(new ReadComparison(checkout, base, now, options)
+                        .inPlaceOfTests(unmeasured)
+                        .orElseThrow(() -> unmeasured));
                 return findings.report();
             }
         } catch (IOException | UncheckedIOException | DocumentException e) {
@@ -111,9 +114,9 @@ final class CommitComparison {
             throws LaunchException, ConfigurationException, LimitException, IOException, DocumentException,
                     InterruptedException {
         if (options.subject() != Subject.SCENARIOS_OR_TESTS || !hasScenarios(furtherParts())) {
-            suites = Optional.of(tests.countWorkingTree(findings))
-                    .filter(counted ->
-                            !counted.suites().isEmpty() || options.shard().isPresent());
+            suites = Optional.of(new WorkingTreeCount(tests).count())
+                    .filter(counted -> !counted.suites().suites().isEmpty()
+                            || options.shard().isPresent());
         }
         List<String> further = options.goesBeyondTests() ? furtherParts() : List.of();
         findings.expect(
@@ -143,7 +146,11 @@ final class CommitComparison {
                 options.shard().orElseThrow(),
                 request,
                 methods.map(MethodComparison::forMerging).orElse(List.of()),
-                Shards.gaps(unmatchedLimits, findings, suites, baseSuites));
+                Shards.gaps(
+                        unmatchedLimits,
+                        findings.tests().modules(),
+                        suites.map(WorkingTreeCount.Counted::suites),
+                        baseSuites));
     }
 
     /** What the working tree has besides ordinary tests, in the order in which it is measured. */
@@ -167,17 +174,21 @@ final class CommitComparison {
         return parts.contains(SCENARIOS) || parts.contains(COST_TESTS);
     }
 
-    private void compareTests(CountedSuites counted, List<String> further)
+    private void compareTests(WorkingTreeCount.Counted counted, List<String> further)
             throws LaunchException, LimitException, IOException, InterruptedException {
-        unmatchedLimits = counted.unmatched(options.checks().limits());
+        unmatchedLimits = counted.suites().unmatched(options.checks().limits());
         if (!unmatchedLimits.isEmpty() && further.isEmpty() && options.shard().isEmpty()) {
             throw new LimitException(
                     unmatchedLimits.getFirst(),
                     "matches no test. Use a pattern for package.Class.method or an endpoint");
         }
-        TestComparison.Compared result = tests.compare(counted, findings);
+        TestComparison.Compared result = tests.compare(counted);
+        findings.setTests(result.findings());
         List<BuiltModule> unchecked = new UncheckedSupport(
-                        tests, counted, result, new ChangedMethodChecks(findings.merged()).unchecked())
+                        tests,
+                        counted.suites(),
+                        result,
+                        new ChangedMethodChecks(result.findings().merged()).unchecked())
                 .modules();
         if (!unchecked.isEmpty() && !hasFailed()) {
             result = compareWithMainCode(unchecked);
@@ -194,9 +205,10 @@ final class CommitComparison {
     private TestComparison.Compared compareWithMainCode(List<BuiltModule> modules)
             throws LaunchException, LimitException, IOException, InterruptedException {
         checkout.supportModules().countAsMainCode(modules);
-        findings.clear();
-        suites = Optional.of(tests.countWorkingTree(findings));
-        TestComparison.Compared result = tests.compare(suites.get(), findings);
+        findings.setTests(TestFindings.NONE);
+        suites = Optional.of(new WorkingTreeCount(tests).count());
+        TestComparison.Compared result = tests.compare(suites.get());
+        findings.setTests(result.findings());
         findings.add(new Note(Note.Topic.OTHER, UncheckedSupport.note(modules), /* inBackground= */ !hasFailed()));
         return result;
     }
@@ -220,9 +232,9 @@ final class CommitComparison {
         if (parts.contains(BENCHMARKS)) {
             // scenarios and cost tests need more of a build than its classes
             if (suites.isPresent() && !hasScenarios(parts)) {
-                new BenchmarkClasses(checkout, tests.cache(), suites.get()).share(base, now);
+                new BenchmarkClasses(checkout, tests.cache(), suites.get().suites()).share(base, now);
             }
-            long effort = suites.map(CountedSuites::effort).orElse(0L)
+            long effort = suites.map(WorkingTreeCount.Counted::effort).orElse(0L)
                     * options.shard().map(Shard::count).orElse(1);
             new ProjectBenchmarks(checkout, base, now, limits, methods.get(), findings)
                     .compare(meter, options.allBenchmarks() ? OptionalLong.empty() : OptionalLong.of(effort));

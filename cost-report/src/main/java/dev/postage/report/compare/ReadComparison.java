@@ -12,25 +12,23 @@ import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.methods.QueryComparison;
 import dev.postage.report.compare.methods.QueryComparison.Code;
-import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.compare.sides.TestFindings;
 import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.WasteSearch;
+import dev.postage.report.result.Note;
 import dev.postage.report.result.QueryFinding;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Has a {@link QueryComparison} judge how two commits read their data. */
 record ReadComparison(Checkout checkout, Commit base, Commit now, CommitOptions options) {
-    /** Adds what the class files and the tests show to the findings. */
-    void compare(CountedSuites suites, SavedSuites before, Edits edits, Findings findings)
+    /** Adds what the class files and the tests show. */
+    TestFindings addTo(TestFindings found, CountedSuites suites, SavedSuites before, Edits edits)
             throws LaunchException, IOException, InterruptedException {
-        if (!suites.reads().complete()) {
-            findings.warn("NOT CHECKED: the tests read on more call paths than Postage records,"
-                    + " so it may have missed a read for each item.");
-        }
         QueryComparison comparison = new QueryComparison(
                 suites.reads().paths(),
                 suites.suites().values().stream()
@@ -39,31 +37,31 @@ record ReadComparison(Checkout checkout, Commit base, Commit now, CommitOptions 
                 codeOf(now, suites.classes()),
                 edits,
                 before.classes().itemReads());
-        findings.addAll(unsilenced(comparison.find(
-                findings.merged().suites(),
+        List<QueryFinding> queries = unsilenced(comparison.find(
+                found.merged().suites(),
                 () -> codeOf(base, checkout.mainCode(base)),
-                options.checks().strict())));
+                options.checks().strict()));
+        Note incomplete = Note.warning("NOT CHECKED: the tests read on more call paths than Postage records,"
+                + " so it may have missed a read for each item.");
+        return found.with(queries).between(List.of(), suites.reads().complete() ? List.of() : List.of(incomplete));
     }
 
     /**
-     * Adds what the class files alone show if nothing could be measured, as when the tests need Docker.
+     * What the class files alone show if nothing could be measured, as when the tests need Docker.
      *
      * @param reason why that is
-     * @return whether they show anything
      */
-    boolean addWithoutTests(Findings findings, LaunchException reason)
+    Optional<TestFindings> inPlaceOfTests(LaunchException reason)
             throws LaunchException, IOException, InterruptedException {
-        boolean applies = !findings.hasReports()
-                && !Thread.currentThread().isInterrupted()
-                && options.shard().isEmpty()
-                && checkout.isCompiled(now);
+        boolean applies =
+                !Thread.currentThread().isInterrupted() && options.shard().isEmpty() && checkout.isCompiled(now);
         List<QueryFinding> found = applies ? withoutTests() : List.of();
-        if (!found.isEmpty()) {
-            findings.addAll(found);
-            findings.warn(
-                    "Only the loops were checked, by their code. The rest was NOT CHECKED: " + reason.getMessage());
+        if (found.isEmpty()) {
+            return Optional.empty();
         }
-        return !found.isEmpty();
+        Note note = Note.warning(
+                "Only the loops were checked, by their code. The rest was NOT CHECKED: " + reason.getMessage());
+        return Optional.of(TestFindings.NONE.with(found).between(List.of(), List.of(note)));
     }
 
     private List<QueryFinding> withoutTests() throws LaunchException, IOException, InterruptedException {

@@ -4,7 +4,7 @@ import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.methods.ShardMethods;
-import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.compare.sides.TestFindings;
 import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.compare.suites.ReportedTest;
 import dev.postage.report.compare.suites.SavedSuites;
@@ -112,7 +112,10 @@ public final class Shards {
      * @param now empty until the tests have been counted, as {@code base} is until they have been compared
      */
     public static ShardResult.Gaps gaps(
-            List<String> unmatchedLimits, Findings findings, Optional<CountedSuites> now, Optional<SavedSuites> base) {
+            List<String> unmatchedLimits,
+            TestFindings.Modules modules,
+            Optional<CountedSuites> now,
+            Optional<SavedSuites> base) {
         List<String> countedAtBase =
                 base.map(saved -> List.copyOf(saved.baselines().keySet())).orElse(List.of());
         List<String> failingAtBase = base.stream()
@@ -122,15 +125,15 @@ public final class Shards {
                 .distinct()
                 .toList();
         ShardResult.UncheckedModules unchecked = new ShardResult.UncheckedModules(
-                List.copyOf(findings.uncheckedModules()),
+                modules.unchecked(),
                 now.map(counted -> List.copyOf(counted.troubles().keySet())).orElse(List.of()),
-                List.copyOf(findings.uncountableModules()));
+                modules.uncountable());
         return new ShardResult.Gaps(
                 unmatchedLimits,
                 unchecked,
                 now.map(CountedSuites::failingModules).orElse(List.of()),
                 new ShardResult.BaseModules(countedAtBase, failingAtBase),
-                List.copyOf(findings.modulesWithSuspects()));
+                modules.withSuspects());
     }
 
     /** What a shard leaves behind if it never gets to its report. It cannot be merged into a pass. */

@@ -28,7 +28,8 @@ public final class ProbeJar {
         manifest.getMainAttributes().putValue("Premain-Class", classes.getFirst());
         manifest.getMainAttributes().putValue("Can-Redefine-Classes", "true");
         // where the JDK's classes and every class loader can see it
-        manifest.getMainAttributes().putValue("Boot-Class-Path", jar.getFileName().toString());
+        manifest.getMainAttributes()
+                .putValue("Boot-Class-Path", jar.getFileName().toString());
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
             for (String type : classes) {
                 String name = ClassFile.pathOf(type);

@@ -51,10 +51,7 @@ record ProductionReader(
         for (int index = 0; index < rows.size(); index++) {
             TestCost row = rows.get(index);
             ProductionCounts.Scaffolding work = production.points().get(index);
-            all.add(
-                    row.lacksHandedOver() || row.isUnmetered()
-                            ? row
-                            : without(row, counts.points().get(index), work));
+            all.add(row.lacksHandedOver() ? row : without(row, counts.points().get(index), work));
         }
         Function<TestCost, String> topClass = row -> row.method().className().split("\\$", 2)[0];
         Map<String, List<TestCost>> byClass = rows.stream().collect(Collectors.groupingBy(topClass));

@@ -31,7 +31,10 @@ final class GapFinder {
         ExitPolicy.UncheckedCode unchecked = new ExitPolicy.UncheckedCode(
                 methods,
                 PatchCoverage.of(result).hasUnexplainedGrowth(),
-                result.findings().stream().anyMatch(Finding::lacksCheck));
+                result.findings().stream().anyMatch(Finding::lacksCheck),
+                result.suites().stream()
+                        .anyMatch(suite ->
+                                !suite.checked().missing().runawayTests().isEmpty()));
         return new ExitPolicy(demands, in(result), changedLibraries, unchecked);
     }
 

@@ -37,8 +37,8 @@ final class CompareRunawaysIT {
         new TwoCommits(Map.of("src/main/java/Till.java", TILL, "src/test/java/TillTest.java", TESTS))
                 .commitAndEdit(shop);
 
-        assertThat(shop.compareIn(".").ends(0).out().replaceAll("\\s+", " "))
-                .startsWith("Passed, but an old test now")
+        assertThat(shop.compareIn(".").ends(4).out().replaceAll("\\s+", " "))
+                .startsWith("No verdict: an old test now")
                 .contains(
                         "TillTest.closes never ends on the new code",
                         "TillTest.adds overflows the stack on the new code: Till.add keeps calling itself",

@@ -1,7 +1,5 @@
 package dev.postage.report.it;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.DocumentException;
@@ -16,6 +14,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verdict on edits that the optimising compiler makes free or expensive. */
 @Tag("ci")
@@ -101,16 +101,19 @@ final class CompiledCodeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "java.nio.file.Files.writeString(java.nio.file.Path.of(\"touched\"), \"\");",
-        "new java.io.FileOutputStream(\"touched\").close();",
-        "new ProcessBuilder(\"touch\", \"touched\").start().waitFor();",
-        "new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress()).close();"
-    })
+    @ValueSource(
+            strings = {
+                "java.nio.file.Files.writeString(java.nio.file.Path.of(\"touched\"), \"\");",
+                "new java.io.FileOutputStream(\"touched\").close();",
+                "new ProcessBuilder(\"touch\", \"touched\").start().waitFor();",
+                "new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress()).close();"
+            })
     void aProgramIsStoppedBeforeALateContact(String contact) throws IOException {
         build(late(contact));
 
-        assertThat(run("count --no-lines --limit *:compiled.bytes<=0" + PROGRAM).ends(4).out())
+        assertThat(run("count --no-lines --limit *:compiled.bytes<=0" + PROGRAM)
+                        .ends(4)
+                        .out())
                 .contains("was stopped before it wrote a file");
         assertThat(folder.resolve("touched")).doesNotExist();
     }

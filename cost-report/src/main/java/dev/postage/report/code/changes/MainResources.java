@@ -37,9 +37,20 @@ public record MainResources(SortedMap<String, SortedSet<String>> digests, boolea
                 .distinct()
                 .filter(name -> listed && before.listed && differs(name, before, whole))
                 .sorted(Comparator.comparing(name -> !LIKELY_CAUSE.matcher(name).find()))
-                .map(name -> new CodeChange(
-                        CodeChange.Kind.RESOURCE, new MethodKey(name, "<resource>", name), "", 0, false, false))
+                .map(MainResources::changeOf)
                 .toList();
+    }
+
+    /** The changes of those resources that neither side has on its class path. Code may still open them by their paths. */
+    public List<CodeChange> changesElsewhere(MainResources before, List<String> changed) {
+        return changed.stream()
+                .filter(name -> !digests.containsKey(name) && !before.digests.containsKey(name))
+                .map(MainResources::changeOf)
+                .toList();
+    }
+
+    private static CodeChange changeOf(String name) {
+        return new CodeChange(CodeChange.Kind.RESOURCE, new MethodKey(name, "<resource>", name), "", 0, false, false);
     }
 
     /**

@@ -53,6 +53,27 @@ public record TestCodeUse(
         return new TestCodeUse(executed, idle, calls, inlining);
     }
 
+    /** Adds what an earlier run of all tests has used to that of a run of only some. */
+    public TestCodeUse with(TestCodeUse whole) {
+        Map<String, Set<String>> allExecuted = new TreeMap<>(executed);
+        Map<String, Set<String>> stillIdle = new TreeMap<>(idle);
+        whole.executed.forEach((type, methods) -> {
+            Set<String> own = new TreeSet<>(methods);
+            own.addAll(executed.getOrDefault(type, Set.of()));
+            allExecuted.put(type, own);
+            stillIdle.computeIfPresent(type, (_, names) -> {
+                Set<String> rest = new TreeSet<>(names);
+                rest.removeAll(own);
+                return rest;
+            });
+        });
+        Map<String, Set<String>> allCalls = new TreeMap<>(whole.calls);
+        allCalls.putAll(calls);
+        Set<String> allInlining = new TreeSet<>(whole.inlining);
+        allInlining.addAll(inlining);
+        return new TestCodeUse(allExecuted, stillIdle, allCalls, allInlining);
+    }
+
     /** Whether the build compiled a test, but ran neither that method nor, if it is inherited, any of its class. */
     public boolean leftOut(String className, String method) {
         return idle.containsKey(className) && (idle.get(className).contains(method) || !ran(className));

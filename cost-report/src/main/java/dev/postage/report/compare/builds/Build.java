@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The Maven or Gradle build of whichever commit is in a temporary checkout. Not thread-safe. */
@@ -45,6 +46,7 @@ public final class Build {
     private final Leftovers leftovers = new Leftovers();
     private final SupportModules supportModules = new SupportModules();
     private List<Path> changed = List.of();
+    private Set<String> classes = Set.of();
     private List<Integer> shard = List.of();
     private List<String> renamed = List.of();
     private List<Path> unsplit = List.of();
@@ -104,6 +106,11 @@ public final class Build {
      */
     public void limitTo(List<String> files) {
         changed = ChangedModules.of(files).stream().map(checkout::resolve).toList();
+    }
+
+    /** From now on, a run of all ordinary tests has only these classes; none to lift that. */
+    void limitToClasses(Set<String> names) {
+        classes = names;
     }
 
     /** From now on, runs only a shard's ordinary tests. The map has the earlier simple names of classes. */
@@ -278,7 +285,9 @@ public final class Build {
             exchange.set("tests", List.of(tests.kind().name().toLowerCase(Locale.ROOT)));
         }
         exchange.set(compiles ? "only" : "modules", inCheckout(tests.modules()));
-        exchange.set("classes", tests.classes());
+        boolean all =
+                tests.kind() == TestSelection.Kind.ORDINARY && tests.classes().isEmpty();
+        exchange.set("classes", all ? classes : tests.classes());
         exchange.set("excluded", tests.excluded());
         exchange.set("changed", changed);
         exchange.set("shard", tests.kind() == TestSelection.Kind.ORDINARY ? shard : List.of());

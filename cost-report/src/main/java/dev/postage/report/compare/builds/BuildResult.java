@@ -202,6 +202,16 @@ public record BuildResult(
         return classes;
     }
 
+    /** Reads the main code and the tests of all modules, under the same condition. */
+    public List<CompiledClass> allClasses() throws IOException {
+        List<CompiledClass> classes = new ArrayList<>();
+        for (BuiltModule module : modules) {
+            classes.addAll(module.folders().classes(false));
+            classes.addAll(module.folders().classes(true));
+        }
+        return classes;
+    }
+
     /** Reads the data mappings in the main resources of all modules. */
     public DataMappings mappings() throws IOException {
         List<ResourceFile> files = new ArrayList<>();

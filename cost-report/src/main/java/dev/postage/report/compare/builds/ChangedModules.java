@@ -14,7 +14,12 @@ import java.util.stream.Stream;
 
 /** Finds the modules that changed files belong to, from their paths. */
 public final class ChangedModules {
-    private static final Pattern SOURCE = Pattern.compile("(?:(.*?)/)??src/.*", Pattern.DOTALL);
+    private static final Pattern SOURCE = Pattern.compile("(?:(.*?)/)??src/(.*)", Pattern.DOTALL);
+
+    // these two match what follows a module's src
+    private static final Pattern CODE = Pattern.compile("[^/]+/(?!resources/).*\\.(java|kt|groovy|scala)");
+    private static final Pattern MAIN_RESOURCE = Pattern.compile("(?!" + CODE + "$)(main|\\w+Main)/.*", Pattern.DOTALL);
+
     private static final Pattern MAIN_CODE =
             Pattern.compile("((?:(?!src/)[^/]+/)*[^/]+)/src/(?:main|\\w+Main)/.*\\.(java|kt|groovy|scala)");
     private static final Pattern CODE_OR_TEST =
@@ -26,20 +31,36 @@ public final class ChangedModules {
     private ChangedModules() {}
 
     /**
-     * The folders whose {@code src} has changed. Any other file but documentation may affect every module, as a build file
-     * does, and then the result is empty.
+     * The folders whose code or tests have changed. Any other file but documentation may affect every module, as a
+     * build file does, or a main resource that tests open by its path. The result is then empty.
      */
     static List<String> of(List<String> files) {
         Set<String> folders = new TreeSet<>();
         for (String file : files) {
             Matcher source = SOURCE.matcher(file);
-            if (source.matches()) {
+            if (source.matches() && !MAIN_RESOURCE.matcher(source.group(2)).matches()) {
                 folders.add(Objects.requireNonNullElse(source.group(1), ""));
-            } else if (!PROSE.matcher(file).matches()) {
+            } else if (source.matches() || !PROSE.matcher(file).matches()) {
                 return List.of();
             }
         }
         return List.copyOf(folders);
+    }
+
+    /** Whether each of these files is a document, or a source file that may belong to a module. */
+    public static boolean areSources(List<String> files) {
+        return files.stream().allMatch(file -> {
+            Matcher source = SOURCE.matcher(file);
+            return source.matches()
+                    ? CODE.matcher(source.group(2)).matches()
+                    : PROSE.matcher(file).matches();
+        });
+    }
+
+    /** Whether a build with these modules has compiled all source files among the files. */
+    public static boolean areBuiltBy(List<BuiltModule> modules, Path root, List<String> files) {
+        Set<Path> folders = modules.stream().map(BuiltModule::folder).collect(Collectors.toSet());
+        return of(files).stream().map(root::resolve).allMatch(folders::contains);
     }
 
     /** Whether a file of a module has changed that is not a source file, test or documentation, such as a resource. */

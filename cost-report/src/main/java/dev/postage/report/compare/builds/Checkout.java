@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 
 /** Builds commits in a temporary checkout, one at a time, and keeps the results. Not thread-safe. */
 public final class Checkout implements Builds {
+    /** The name of a source file or a document, at the end of a string. */
+    private static final String FILE_IN_STRING = "[[:alnum:]_.$-]+\\.(java|kt|groovy|scala|md|adoc|rst)[\"']";
+
     private final WorkingCopy repository;
     private final Path root;
     private final CommitFolders folders;
@@ -58,7 +61,22 @@ public final class Checkout implements Builds {
 
     /** From now on, skips the modules that the difference between two commits cannot reach. */
     public void limitToChange(Commit base, Commit now) throws LaunchException, InterruptedException {
-        build.limitTo(repository.changedFiles(base.hash(), now.hash()));
+        List<String> files = repository.changedFiles(base.hash(), now.hash());
+        build.limitTo(files.isEmpty() || mayOpen(now, files) ? List.of() : files);
+    }
+
+    /** Whether the code of a commit may open one of these files, since a string in it ends with that file's name. */
+    public boolean mayOpen(Commit commit, List<String> files) throws LaunchException, InterruptedException {
+        Set<String> names = files.stream()
+                .map(file -> file.substring(file.lastIndexOf('/') + 1))
+                .collect(Collectors.toSet());
+        List<String> named = repository.search(commit.hash(), FILE_IN_STRING, "*.java", "*.kt", "*.groovy", "*.scala");
+        return named.stream().anyMatch(text -> names.contains(text.substring(0, text.length() - 1)));
+    }
+
+    /** See {@link Build#limitToClasses}. */
+    public void limitToClasses(Set<String> names) {
+        build.limitToClasses(names);
     }
 
     /** From now on, runs only a shard's tests. A renamed class stays in the shard that has its earlier counts. */
@@ -86,10 +104,15 @@ public final class Checkout implements Builds {
         };
     }
 
+    /** Whether counts from the user's working tree can be compared with those from this checkout. */
+    public boolean resemblesWorkingTree() {
+        return CopyFolder.areComparable(
+                root.toString().length(), repository.root().toString().length());
+    }
+
     /** Whether the counts of a commit can be compared with those of a base in this checkout. */
     public boolean isComparableWithCopy(Commit commit) {
-        return CopyFolder.areComparable(
-                root.toString().length(), rootOf(commit).toString().length());
+        return !inPlace.containsKey(commit) || resemblesWorkingTree();
     }
 
     /** From now on, only the checkout shows what a commit has. */

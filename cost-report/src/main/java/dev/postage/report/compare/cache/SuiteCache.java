@@ -6,6 +6,7 @@ import dev.postage.report.compare.builds.Adjustments;
 import dev.postage.report.compare.builds.CopyFolder;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.compare.selection.TestReach;
 import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.tools.FileTree;
@@ -155,9 +156,9 @@ public final class SuiteCache {
 
     /**
      * Stores the saved form of a commit's counts, unless some are missing, a test was flaky, or the other side has
-     * chosen their JDK.
+     * chosen their JDK. Returns whether it has.
      */
-    public void add(
+    public boolean add(
             Commit commit, String build, Map<String, List<Jar>> libraries, CountedSuites counted, SavedSuites saved)
             throws LaunchException, IOException, InterruptedException {
         if (saved.troubles().isEmpty()
@@ -173,7 +174,37 @@ public final class SuiteCache {
                             digests(libraries),
                             counted.build().unreached(),
                             counted.build().pathLength())));
+            return true;
         }
+        return false;
+    }
+
+    /**
+     * What the tests of a commit have reached, if that is worth a selection. It is known before any build, so only
+     * {@link #find} can tell whether the counts of that commit are valid.
+     *
+     * @param request what the user has asked of the build
+     */
+    public Optional<TestReach> findReach(Commit commit, String request)
+            throws LaunchException, IOException, InterruptedException {
+        return results.find(reachKey(commit, request), text -> {
+            try {
+                return Optional.ofNullable(JSON.readValue(text, TestReach.class));
+            } catch (JacksonException _) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    /** Stores it, beside the counts that {@link #add} has stored. */
+    public void addReach(Commit commit, String request, TestReach reach)
+            throws LaunchException, IOException, InterruptedException {
+        results.add(reachKey(commit, request), JSON.writeValueAsString(reach));
+    }
+
+    private String reachKey(Commit commit, String request) throws LaunchException, IOException, InterruptedException {
+        return "reach of " + repository.tree(commit.hash()) + " in " + repository.prefix() + "\npostage "
+                + checksum(AgentJar.find()) + "\nrequest " + Sha256.abbreviated(results.salt() + request);
     }
 
     /**

@@ -7,21 +7,17 @@ import dev.postage.report.result.Finding;
 import dev.postage.report.result.MeasuredPlaces;
 import dev.postage.report.result.Note;
 import dev.postage.report.result.Result;
-import dev.postage.report.result.RunawayTest;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -36,13 +32,9 @@ public final class Findings {
     private final Map<String, Draft> reports = new LinkedHashMap<>();
     private final Map<String, List<ScenarioResult>> unexplained = new HashMap<>();
     private final List<Note> notes = new ArrayList<>();
-    private final Set<String> uncheckedModules = new TreeSet<>();
-    private final Set<String> uncountableModules = new TreeSet<>();
-    private final Set<String> modulesWithSuspects = new TreeSet<>();
     private final List<String> overBudget = new ArrayList<>();
     private final List<String> unfinished = new ArrayList<>();
-    private final List<Finding> inCode = new ArrayList<>();
-    private final List<RunawayTest> runawayTests = new ArrayList<>();
+    private TestFindings tests = TestFindings.NONE;
     private int announced;
     private Differences differences = Differences.NONE;
     private Function<Draft, Result> settlement = Draft::finish;
@@ -88,11 +80,15 @@ public final class Findings {
         unfinished.addAll(parts);
     }
 
-    /** Forgets what the tests have shown, before they are compared again. No other part may have begun. */
-    public void clear() {
+    /** Sets what the ordinary tests have shown, in place of any earlier comparison of them. They are the first part. */
+    public void setTests(TestFindings found) {
         reports.clear();
-        Stream.of(notes, uncheckedModules, uncountableModules, modulesWithSuspects, inCode, runawayTests)
-                .forEach(Collection::clear);
+        reports.putAll(found.reports());
+        tests = found;
+    }
+
+    public TestFindings tests() {
+        return tests;
     }
 
     /** Sets the last step of every report, which applies the accepted costs and settles the exit code. */
@@ -116,35 +112,10 @@ public final class Findings {
 
     /** The texts of the warnings so far. */
     public List<String> warnings() {
-        return notes.stream()
+        return Stream.concat(tests.notes().stream(), notes.stream())
                 .filter(note -> !note.inBackground())
                 .map(Note::text)
                 .toList();
-    }
-
-    /** The modules whose tests were not all counted on both sides, to which callers add. */
-    public Set<String> uncheckedModules() {
-        return uncheckedModules;
-    }
-
-    /** The unchecked modules whose tests can never be counted, to which callers add. */
-    public Set<String> uncountableModules() {
-        return uncountableModules;
-    }
-
-    /** The modules whose tests ran a change that may explain the growth of any of them, to which callers add. */
-    public Set<String> modulesWithSuspects() {
-        return modulesWithSuspects;
-    }
-
-    /** Adds what the tests have shown about the code, apart from the changed methods that {@link #finish} is told. */
-    public void addAll(List<? extends Finding> found) {
-        inCode.addAll(found);
-    }
-
-    /** The tests of the base that overflow or never end on the new code, to which callers add. */
-    public List<RunawayTest> runawayTests() {
-        return runawayTests;
     }
 
     /** Adds the names of benchmarks that the budget did not pay for. */
@@ -202,23 +173,20 @@ public final class Findings {
         }
     }
 
-    /** The rows of all parts so far. */
-    public Draft merged() {
-        return Draft.merging(reports);
-    }
-
     /** The report on everything so far. */
     public Result report() {
         List<Note> all = new ArrayList<>(differences.notes());
+        all.addAll(tests.notes());
         all.addAll(notes);
         all.sort(Comparator.comparing(Note::inBackground));
         List<Finding> found = new ArrayList<>(differences.findings());
-        found.addAll(inCode);
+        found.addAll(tests.inCode());
         Differences sides =
                 new Differences(differences.jars(), Note.distinct(all), found, overBudget, Optional.empty());
-        Draft draft = merged().with(sides)
-                .mapGaps(missing -> missing.withModules(List.copyOf(uncheckedModules)))
-                .mapGaps(missing -> missing.withRunawayTests(List.copyOf(runawayTests)));
+        Draft draft = Draft.merging(reports)
+                .with(sides)
+                .mapGaps(missing -> missing.withModules(tests.modules().unchecked()))
+                .mapGaps(missing -> missing.withRunawayTests(tests.runawayTests()));
         return settlement.apply(MeasuredPlaces.applyTo(draft));
     }
 

@@ -1,6 +1,8 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.code.changes.Edits;
+import dev.postage.report.runs.MethodKey;
+import java.util.Collections;
 import java.util.Set;
 
 /**
@@ -13,5 +15,13 @@ public record BranchChange(Edits edits, HotPaths hot, ChangedFiles files, Set<St
     /** Whether the change cannot affect what the product costs. */
     boolean sparesProduct() {
         return files.areTestsOrDocuments() && edits.changes().isEmpty();
+    }
+
+    /** Whether the change may affect a test that ran these methods and libraries at the base. */
+    boolean mayAffect(Set<MethodKey> ran) {
+        return hot.otherLibraries()
+                || !files.resources().isEmpty()
+                || hot.areAffectedIn(ran, edits)
+                || !Collections.disjoint(ran, edits.methods().keySet());
     }
 }

@@ -2,15 +2,20 @@ package dev.postage.report.compare.suites;
 
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.compare.builds.BuildResult;
+import dev.postage.report.compare.selection.TestReach;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.SuiteReads;
 import dev.postage.report.measure.RunBudget;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the ordinary tests of a project cost at one commit.
@@ -65,6 +70,14 @@ public record CountedSuites(
     /** Where the main code of all modules used a database or a server. */
     public SuiteReads reads() {
         return suites.values().stream().map(cost -> cost.calls().reads()).reduce(SuiteReads.NONE, SuiteReads::plus);
+    }
+
+    /** What the tests have reached, in addition to what is known about those that did not run. */
+    public TestReach reach(TestReach earlier) throws IOException {
+        Set<String> incomplete = Stream.concat(tests.unfinished().stream(), tests.missing().stream())
+                .map(test -> CompiledClass.topLevel(test.className()))
+                .collect(Collectors.toSet());
+        return earlier.updatedBy(suites, build.allClasses(), incomplete);
     }
 
     /** The effort of running the tests, as {@link RunBudget} weighs it. */

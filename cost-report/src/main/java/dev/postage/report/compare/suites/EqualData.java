@@ -2,12 +2,11 @@ package dev.postage.report.compare.suites;
 
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.code.tests.RandomData;
-import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.document.text.PlainText;
-import dev.postage.report.launch.LaunchException;
+import dev.postage.report.result.Note;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitException;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -33,29 +33,26 @@ import java.util.stream.Stream;
  * <p>In those runs, each test draws numbers that depend only on its name. The main code draws from a separate sequence,
  * so that one more {@code new Random()} there does not change a test's data. A test that fails only with these seeds is
  * not checked, and is not an error, because a database outside the build may already have its "random" IDs.
- *
- * @param findings gets notes on the tests that cannot be given equal data
  */
-record EqualData(SuiteCounter base, SuiteCounter now, Findings findings) {
+final class EqualData {
     private static final int MAX_NAMED = 3;
 
-    OpenQuestions applyTo(OpenQuestions asked) throws IOException, LimitException, InterruptedException {
-        return asked.mayRun() ? withoutVarying(seeded(asked)) : asked;
-    }
+    private EqualData() {}
 
-    private OpenQuestions seeded(OpenQuestions asked) throws IOException, LimitException, InterruptedException {
-        List<ModuleVerdict> modules = asked.first().stream()
+    static Optional<RunRequest<Inquiry>> seeded(Inquiry known) {
+        List<ModuleVerdict> modules = known.first().stream()
                 .filter(module -> matter(rowsUsing(module, RandomData.SEEDABLE), module))
                 .toList();
-        if (modules.isEmpty()) {
-            return asked;
-        }
-        Experiment.BothSides result = run("to give both sides equal random data", asked, modules);
+        return request("to give both sides equal random data", modules, result -> withSeeded(known, modules, result));
+    }
+
+    private static Inquiry withSeeded(Inquiry known, List<ModuleVerdict> modules, Runs.Counted result)
+            throws IOException, LimitException {
         Map<String, SuiteCost> earlier = new HashMap<>();
         Map<String, SuiteCost> later = new HashMap<>();
         List<ReportedTest> unequal = new ArrayList<>();
         for (ModuleVerdict module : modules) {
-            Rerun again = rerun(asked, module, result);
+            Rerun again = rerun(known, module, result);
             Map<Boolean, List<JudgedTest>> lost = module.verdict().tests().stream()
                     .filter(row -> row.cost().row().kind() == RowKind.TEST && !again.covers(row))
                     .filter(module.verdict().coverage()::doesSameWork)
@@ -67,11 +64,11 @@ record EqualData(SuiteCounter base, SuiteCounter now, Findings findings) {
                 later.put(module.module(), withLostRows(result.later().get(module.module()), module));
             }
         }
-        if (!later.isEmpty()) {
-            findings.explain("Tests use random data, so the figures are from runs with equal seeds.");
-        }
-        note("they failed or did other work with fixed seeds", unequal);
-        return asked.comparison().with(earlier, later, unequal).questions(base, now);
+        Note replaced = Note.background("Tests use random data, so the figures are from runs with equal seeds.");
+        return known.judging(known.comparison().with(earlier, later, unequal))
+                .noting(noteOnProblem(result))
+                .noting(later.isEmpty() ? Optional.empty() : Optional.of(replaced))
+                .noting(noteOn(unequal, "they failed or did other work with fixed seeds"));
     }
 
     private static boolean matter(List<JudgedTest> rows, ModuleVerdict module) {
@@ -97,29 +94,34 @@ record EqualData(SuiteCounter base, SuiteCounter now, Findings findings) {
     }
 
     /** Only a further run of the same code can show that a test which is about to fail has data that still varies. */
-    private OpenQuestions withoutVarying(OpenQuestions asked) throws IOException, LimitException, InterruptedException {
-        List<ModuleVerdict> modules = asked.first().stream()
-                .filter(module -> isAboutToFail(rowsUsing(module, RandomData.values()), module, asked))
+    static Optional<RunRequest<Inquiry>> varying(Inquiry known) {
+        List<ModuleVerdict> modules = known.first().stream()
+                .filter(module -> isAboutToFail(rowsUsing(module, RandomData.values()), module, known))
                 .toList();
-        if (modules.isEmpty()) {
-            return asked;
-        }
-        Experiment.BothSides result = run("to see if the random data still varies", asked, modules);
+        return request(
+                "to see if the random data still varies", modules, result -> withoutVarying(known, modules, result));
+    }
+
+    private static Inquiry withoutVarying(Inquiry known, List<ModuleVerdict> modules, Runs.Counted result)
+            throws IOException, LimitException {
         List<ReportedTest> varying = new ArrayList<>();
         for (ModuleVerdict module : modules) {
-            Rerun.OfBothCommits again = rerun(asked, module, result);
+            Rerun.OfBothCommits again = rerun(known, module, result);
             rowsUsing(module, RandomData.values()).stream()
                     .filter(row -> again.covers(row)
                             && OtherWork.varies(row, again.rows().get(row.cost().method())))
                     .forEach(row -> varying.add(testOf(module, row)));
         }
-        note("their data varies even with equal seeds, as it does if it comes from the clock or SecureRandom", varying);
-        return asked.comparison().with(Map.of(), Map.of(), varying).questions(base, now);
+        String reason =
+                "their data varies even with equal seeds, as it does if it comes from the clock or SecureRandom";
+        return known.judging(known.comparison().with(Map.of(), Map.of(), varying))
+                .noting(noteOnProblem(result))
+                .noting(noteOn(varying, reason));
     }
 
-    private static boolean isAboutToFail(List<JudgedTest> rows, ModuleVerdict module, OpenQuestions asked) {
+    private static boolean isAboutToFail(List<JudgedTest> rows, ModuleVerdict module, Inquiry known) {
         Set<MethodKey> keys = rows.stream().map(row -> row.cost().method()).collect(Collectors.toSet());
-        HotSamples hot = new HotSamples(asked.comparison(), module, Set.of());
+        HotSamples hot = new HotSamples(known.comparison(), module);
         return !RowQuestion.about(module, keys::contains, /* ofOldTests= */ false)
                         .open()
                         .isEmpty()
@@ -148,21 +150,20 @@ record EqualData(SuiteCounter base, SuiteCounter now, Findings findings) {
                 .toList();
     }
 
-    private Experiment.BothSides run(String why, OpenQuestions asked, List<ModuleVerdict> modules)
-            throws InterruptedException {
-        try {
-            return asked.experiment().runInPlace(new Experiment.Tests(why, modules, Set.of(), Set.of()));
-        } catch (LaunchException | IOException e) {
-            findings.explain("The tests could not run with fixed seeds: "
-                    + e.getMessage().replace('\n', ' '));
-            return new Experiment.BothSides(Map.of(), Map.of());
-        }
+    private static Optional<RunRequest<Inquiry>> request(
+            String why, List<ModuleVerdict> modules, RunRequest.Conclusion<Inquiry> conclusion) {
+        return modules.isEmpty()
+                ? Optional.empty()
+                : RunRequest.of(new Runs(why, Runs.Tests.OWN, modules, Set.of()), conclusion);
     }
 
-    private static Rerun.OfBothCommits rerun(OpenQuestions asked, ModuleVerdict module, Experiment.BothSides result) {
-        Recount recount = new Recount(asked.comparison(), asked.experiment());
-        return recount.isFit(result, module)
-                ? recount.rerun(module, module.verdict().tests(), result)
+    private static Optional<Note> noteOnProblem(Runs.Counted result) {
+        return result.problem().map(reason -> Note.background("The tests could not run with fixed seeds: " + reason));
+    }
+
+    private static Rerun.OfBothCommits rerun(Inquiry known, ModuleVerdict module, Runs.Counted result) {
+        return known.isFit(result, module)
+                ? known.rerun(module, module.verdict().tests(), result)
                 : new Rerun.OfBothCommits(Map.of());
     }
 
@@ -171,11 +172,12 @@ record EqualData(SuiteCounter base, SuiteCounter now, Findings findings) {
         return new ReportedTest(module.module(), key.className(), key.name());
     }
 
-    private void note(String reason, List<ReportedTest> tests) {
-        if (!tests.isEmpty()) {
-            List<String> names = tests.stream().map(ReportedTest::label).toList();
-            findings.warn("Some tests were not checked, because " + reason + ": "
-                    + PlainText.abridged(names, "; ", MAX_NAMED, "test") + ".");
+    private static Optional<Note> noteOn(List<ReportedTest> tests, String reason) {
+        if (tests.isEmpty()) {
+            return Optional.empty();
         }
+        List<String> names = tests.stream().map(ReportedTest::label).toList();
+        return Optional.of(Note.warning("Some tests were not checked, because " + reason + ": "
+                + PlainText.abridged(names, "; ", MAX_NAMED, "test") + "."));
     }
 }

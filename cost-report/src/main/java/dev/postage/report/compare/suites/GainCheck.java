@@ -3,13 +3,11 @@ package dev.postage.report.compare.suites;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.TestCost;
-import dev.postage.report.launch.LaunchException;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitException;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -18,30 +16,40 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Rules out noise before a report calls a method cheaper. Only the test in which it saves most is counted again. */
-record GainCheck(SuiteComparison comparison, Experiment experiment, List<ModuleVerdict> first, OldVersions old) {
+record GainCheck(Inquiry inquiry) {
     /** By how much the saving may differ in the second run. */
     private static final int TOLERANCE_PERCENT = 10;
 
     private record Saving(MethodKey method, ModuleVerdict run, TestCost row, long instructions) {}
 
-    /** The costs in the tests, with the methods whose gain has repeated as the confirmed ones. */
-    MethodWorkload applyTo(MethodWorkload work) throws LimitException, InterruptedException {
+    /** Concludes with the same costs, in which the methods whose gain has repeated are the confirmed ones. */
+    Optional<RunRequest<MethodWorkload>> ask(MethodWorkload work) {
         List<Saving> savings = work.comparedAfter().keySet().stream()
                 .filter(work::looksCheaper)
                 .flatMap(method -> largestSaving(method).stream())
                 .toList();
-        Set<MethodKey> confirmed = savings.isEmpty() ? Set.of() : repeated(savings);
-        return new MethodWorkload(
-                work.name(),
-                work.comparedBefore(),
-                work.comparedAfter(),
-                work.totalAfter(),
-                work.totalBefore(),
-                confirmed);
+        if (savings.isEmpty()) {
+            return Optional.empty();
+        }
+        List<ModuleVerdict> modules = savings.stream().map(Saving::run).toList();
+        boolean oldTests = !inquiry.old().trials().isEmpty() && modules.stream().allMatch(inquiry::hasOldTests);
+        Set<String> classes =
+                Recount.classesOf(savings.stream().map(Saving::row).toList());
+        return RunRequest.of(
+                new Runs("to confirm a lower cost", oldTests ? Runs.Tests.OLD : Runs.Tests.OWN, modules, classes),
+                result -> new MethodWorkload(
+                        work.name(),
+                        work.comparedBefore(),
+                        work.comparedAfter(),
+                        work.totalAfter(),
+                        work.totalBefore(),
+                        repeated(savings, result)));
     }
 
     private Optional<Saving> largestSaving(MethodKey method) {
-        return Stream.concat(first.stream(), old.trials().values().stream().map(OldVersions.Trial::old))
+        return Stream.concat(
+                        inquiry.first().stream(),
+                        inquiry.old().trials().values().stream().map(OldVersions.Trial::old))
                 .flatMap(run -> savingsIn(run, method))
                 .max(Comparator.comparingLong(Saving::instructions));
     }
@@ -59,31 +67,18 @@ record GainCheck(SuiteComparison comparison, Experiment experiment, List<ModuleV
         return savings.stream();
     }
 
-    private Set<MethodKey> repeated(List<Saving> savings) throws LimitException, InterruptedException {
-        List<ModuleVerdict> runs = savings.stream().map(Saving::run).toList();
-        Set<String> classes =
-                Recount.classesOf(savings.stream().map(Saving::row).toList());
-        Experiment.Tests tests = new Experiment.Tests("to confirm a lower cost", runs, classes, Set.of());
+    private Set<MethodKey> repeated(List<Saving> savings, Runs.Counted result) throws IOException, LimitException {
         Set<MethodKey> repeated = new HashSet<>();
-        try {
-            boolean oldTests = !old.trials().isEmpty() && runs.stream().allMatch(experiment::hasOldTests);
-            Experiment.BothSides result = oldTests ? experiment.runOldTests(tests) : experiment.runInPlace(tests);
-            for (Saving saving : savings) {
-                if (new Recount(comparison, experiment).isFit(result, saving.run()) && repeats(saving, result)) {
-                    repeated.add(saving.method());
-                }
+        for (Saving saving : savings) {
+            if (inquiry.isFit(result, saving.run()) && repeats(saving, result)) {
+                repeated.add(saving.method());
             }
-            return Collections.unmodifiableSet(repeated);
-        } catch (LaunchException | IOException _) {
-            // no verdict depends on a gain, and the report marks it as unconfirmed
-            return Set.of();
         }
+        return repeated;
     }
 
-    private boolean repeats(Saving saving, Experiment.BothSides result) throws IOException, LimitException {
-        ModuleVerdict run = saving.run();
-        ModuleVerdict second = new HotSamples(comparison, run, experiment.ported())
-                .judged(result.earlier().get(run.origin()), result.later().get(run.module()));
+    private boolean repeats(Saving saving, Runs.Counted result) throws IOException, LimitException {
+        ModuleVerdict second = new HotSamples(inquiry.comparison(), saving.run()).judged(result);
         return savingsIn(second, saving.method())
                 .filter(again -> again.row().method().equals(saving.row().method()))
                 .anyMatch(again -> 100 * Math.abs(again.instructions() - saving.instructions())

@@ -1,10 +1,7 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.cost.suite.SuiteCost;
-import dev.postage.report.launch.LaunchException;
 import dev.postage.report.runs.MethodKey;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,36 +11,49 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Compares what the hot methods cost in the first runs, and turns that into questions for the {@link Recount}. */
-record HotComparison(SuiteComparison comparison, Experiment experiment) {
+final class HotComparison {
+    private HotComparison() {}
 
-    /**
-     * @param modules the verdicts on the first runs
-     * @param mayRun false if no further run could change the exit code
-     * @param findings gets a note if the base's tests cannot run
-     */
-    List<HotQuestion> questions(List<ModuleVerdict> modules, OldVersions old, boolean mayRun, Findings findings)
-            throws InterruptedException {
+    /** Any test may feed the background threads, so the base's must run if today's differ. */
+    static Optional<RunRequest<Inquiry>> inBackground(Inquiry known) {
+        SuiteComparison comparison = known.comparison();
+        List<ModuleVerdict> modules = known.first().stream()
+                .filter(module -> !comparison.change().hot().all().isEmpty()
+                        && module.verdict().isCompared())
+                .filter(module -> known.hasOldTests(module)
+                        && !module.unsharedTests(comparison.before()).isEmpty()
+                        && isAffectedInBackground(module, comparison))
+                .toList();
+        if (modules.isEmpty()) {
+            return Optional.empty();
+        }
+        Runs runs = new Runs("to check hot methods with equal tests", Runs.Tests.OLD_ON_NEW_CODE, modules, Set.of());
+        return RunRequest.of(runs, result -> {
+            Map<String, SuiteCost> usable = new HashMap<>(result.later());
+            usable.entrySet().removeIf(run -> !known.hasNoOtherTests(run.getKey(), run.getValue()));
+            return known.withBackground(usable).noting(OldVersions.noteOn(result.problem(), comparison));
+        });
+    }
+
+    static List<HotQuestion> questions(Inquiry known) {
+        SuiteComparison comparison = known.comparison();
         List<HotQuestion> questions = new ArrayList<>();
         if (comparison.change().hot().all().isEmpty()) {
             return questions;
         }
-        for (ModuleVerdict module : modules) {
-            HotSamples reader = new HotSamples(comparison, module, experiment.ported());
-            questions.add(reader.aboutRows(
-                    module, Predicate.not(old.decidedIn(module.module())::contains), /* ofOldTests= */ false));
-            OldVersions.Trial trial = old.trials().get(module.module());
+        for (ModuleVerdict module : known.first()) {
+            HotSamples reader = new HotSamples(comparison, module);
+            Set<MethodKey> decided = known.old().decidedIn(module.module());
+            questions.add(reader.aboutRows(module, Predicate.not(decided::contains), /* ofOldTests= */ false));
+            OldVersions.Trial trial = known.old().trials().get(module.module());
             if (trial != null) {
                 questions.add(reader.aboutRows(trial.old(), trial.replaced()::containsKey, /* ofOldTests= */ true));
             }
-            if (!module.verdict().isCompared()) {
-                continue;
-            }
-            // any test may feed the background threads, so the base's must run if today's differ
-            if (module.unsharedTests(comparison.before()).isEmpty()) {
+            if (known.background().containsKey(module.module())) {
+                questions.add(reader.aboutBackground(known.background().get(module.module()), /* ofOldTests= */ true));
+            } else if (module.verdict().isCompared()
+                    && module.unsharedTests(comparison.before()).isEmpty()) {
                 questions.add(reader.aboutBackground(module.verdict().cost(), /* ofOldTests= */ false));
-            } else if (mayRun && isAffectedInBackground(module) && experiment.hasOldTests(module)) {
-                runOldTests(module, findings)
-                        .ifPresent(later -> questions.add(reader.aboutBackground(later, /* ofOldTests= */ true)));
             }
         }
         // the merge may find that nothing pays for a trade, and it cannot count again
@@ -64,23 +74,10 @@ record HotComparison(SuiteComparison comparison, Experiment experiment) {
         return questions.stream().map(question -> question.traded(addedPs)).toList();
     }
 
-    private boolean isAffectedInBackground(ModuleVerdict module) {
+    private static boolean isAffectedInBackground(ModuleVerdict module, SuiteComparison comparison) {
         SavedMethodCosts base = comparison.before().methodCosts();
         Set<MethodKey> ran =
                 base.backgroundOf(module.origin(), comparison.edits()).keySet();
         return comparison.change().hot().areAffectedIn(ran, comparison.edits());
-    }
-
-    private Optional<SuiteCost> runOldTests(ModuleVerdict module, Findings findings) throws InterruptedException {
-        try {
-            Experiment.Tests all =
-                    new Experiment.Tests("to check hot methods with equal tests", List.of(module), Set.of(), Set.of());
-            return Optional.ofNullable(experiment.runOnNewCode(all).get(module.module()))
-                    .filter(run -> experiment.hasNoOtherTests(module.module(), run));
-        } catch (LaunchException | IOException e) {
-            findings.explain("The tests of " + comparison.base() + " could not run on the new code: "
-                    + e.getMessage().replace('\n', ' '));
-            return Optional.empty();
-        }
     }
 }

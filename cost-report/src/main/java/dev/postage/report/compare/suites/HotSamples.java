@@ -28,9 +28,8 @@ import java.util.function.Supplier;
  * Takes the costs of the hot methods out of a module's runs at both commits, and judges them.
  *
  * @param first the module's first run, whose names the places have
- * @param ported a live view of {@link Experiment#ported}
  */
-record HotSamples(SuiteComparison comparison, ModuleVerdict first, Set<String> ported) {
+record HotSamples(SuiteComparison comparison, ModuleVerdict first) {
 
     /**
      * Where a hot method ran.
@@ -54,20 +53,22 @@ record HotSamples(SuiteComparison comparison, ModuleVerdict first, Set<String> p
 
     /** The samples of a second run. */
     Map<Place, JudgedSample> in(Recount.Answer answer) throws IOException, LimitException {
-        Map<Place, JudgedSample> found = inRows(judged(answer.earlier(), answer.later()), _ -> true);
+        Map<Place, JudgedSample> found = inRows(judged(answer.counted()), _ -> true);
         if (answer.whole()) {
-            found.putAll(inBackground(SavedMethodCosts.of(Map.of(first.origin(), answer.earlier())), answer.later()));
+            found.putAll(inBackground(SavedMethodCosts.of(answer.counted().earlier()), answer.later()));
         }
         return found;
     }
 
     /** The verdict on a second run of the module at both commits. */
-    ModuleVerdict judged(SuiteCost earlier, SuiteCost later) throws IOException, LimitException {
+    ModuleVerdict judged(Runs.Counted counted) throws IOException, LimitException {
+        SuiteCost earlier = counted.earlier().get(first.origin());
+        SuiteCost later = counted.later().get(first.module());
         Map<String, SuiteCost> byEitherName = new HashMap<>(Map.of(first.module(), earlier));
         byEitherName.put(first.origin(), earlier);
         SavedSuites base = comparison.before().recounted(byEitherName);
         Set<String> sameSource = new HashSet<>(first.judge().commit().sameSource());
-        sameSource.addAll(ported);
+        sameSource.addAll(counted.ported());
         return ModuleVerdict.of(first.module(), comparison.judgeOf(first.module(), base, later, sameSource));
     }
 

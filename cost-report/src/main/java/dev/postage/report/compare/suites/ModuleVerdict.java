@@ -31,7 +31,8 @@ record ModuleVerdict(String module, ModuleJudge judge, JudgedSuite verdict) {
                 judge.base().baseline().orElseThrow(),
                 verdict,
                 judge.commit().sameSource(),
-                judge.commit().inlined());
+                judge.commit().inlined(),
+                judge.commit().editedResources());
     }
 
     /** The tests that are new, edited or gone, as {@code package.Class.method} and by their names on both sides. */

@@ -2,13 +2,15 @@ package dev.postage.report.compare.suites;
 
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
-import dev.postage.report.launch.LaunchException;
+import dev.postage.report.result.Note;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.cause.BaseCommit;
 import dev.postage.report.verdict.suite.EditedTests;
+import dev.postage.report.verdict.suite.SameTestVerdict;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,42 +23,71 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The base's versions of some edited tests, as they fare on the new code.
+ * The base's versions of some edited tests, as they fare on the new code. The base supplies the compiled tests, their
+ * helpers and their data, and the working tree the main code, the resources, the libraries and the build.
  *
  * @param trials by module, for those in which they could run
  * @param methods the table of methods that the trials' {@link ModuleBase#methodCosts} refer to
- * @param problem why they could not run at all
  */
-record OldVersions(Map<String, Trial> trials, List<MethodKey> methods, Optional<String> problem) {
-    /** The rows of one of today's modules that their versions at the base should decide. */
+record OldVersions(Map<String, Trial> trials, List<MethodKey> methods) {
+    /** The rows of one of today's modules that another run should decide. */
     record Request(ModuleVerdict module, List<JudgedTest> rows) {}
 
     /** @param replaced as in {@link SameTestVerdict} */
     record Trial(ModuleVerdict old, Map<MethodKey, JudgedTest> replaced) {}
 
-    static OldVersions none(SavedSuites before, Optional<String> problem) {
-        return new OldVersions(Map.of(), before.methodCosts().methods(), problem);
+    static OldVersions none(SavedSuites before) {
+        return new OldVersions(Map.of(), before.methodCosts().methods());
     }
 
-    static OldVersions of(List<Request> asked, SuiteComparison comparison, Experiment experiment)
-            throws IOException, LimitException, InterruptedException {
-        SavedSuites before = comparison.before();
-        List<ModuleVerdict> modules = asked.stream().map(Request::module).toList();
-        String why = "to count edited tests as they were";
-        try {
-            Set<String> classes = classesOf(asked, before);
-            Experiment.BothSides narrow = classes.isEmpty()
-                    ? new Experiment.BothSides(Map.of(), Map.of())
-                    : experiment.runOldTests(new Experiment.Tests(why, modules, classes, Set.of()));
-            // a build may reach a class only through another, such as a suite
-            boolean whole = classes.isEmpty() || narrow.later().isEmpty();
-            Map<String, SuiteCost> later = whole
-                    ? experiment.runOnNewCode(new Experiment.Tests(why, modules, Set.of(), Set.of()))
-                    : narrow.later();
-            return judge(asked, whole ? before : before.recounted(narrow.earlier()), later, comparison, experiment);
-        } catch (LaunchException e) {
-            return none(before, Optional.of(e.getMessage().replace('\n', ' ')));
+    /** An edited test that has not grown runs with its class alone. */
+    static Optional<RunRequest<Inquiry>> inTheirClasses(Inquiry known) {
+        List<Request> asked = requests(known);
+        SavedSuites before = known.comparison().before();
+        Set<String> classes = asked.isEmpty() ? Set.of() : classesOf(asked, before);
+        if (classes.isEmpty()) {
+            return Optional.empty();
         }
+        return RunRequest.of(runs(asked, Runs.Tests.OLD, classes), result -> {
+            // a build may reach a class only through another, such as a suite
+            boolean missed = result.later().isEmpty() && result.problem().isEmpty();
+            return missed ? known : judge(asked, before.recounted(result.earlier()), result, known);
+        });
+    }
+
+    static Optional<RunRequest<Inquiry>> inTheirModules(Inquiry known) {
+        List<Request> asked = known.oldVersions().isPresent() ? List.of() : requests(known);
+        if (asked.isEmpty()) {
+            return Optional.empty();
+        }
+        return RunRequest.of(
+                runs(asked, Runs.Tests.OLD_ON_NEW_CODE, Set.of()),
+                result -> judge(asked, known.comparison().before(), result, known));
+    }
+
+    private static Runs runs(List<Request> asked, Runs.Tests tests, Set<String> classes) {
+        List<ModuleVerdict> modules = asked.stream().map(Request::module).toList();
+        return new Runs("to count edited tests as they were", tests, modules, classes);
+    }
+
+    private static List<Request> requests(Inquiry known) {
+        BranchChange change = known.comparison().change();
+        List<Request> requests = new ArrayList<>();
+        for (ModuleVerdict module : known.first()) {
+            List<JudgedTest> rows = known.hasOldTests(module)
+                    ? EditedTests.toDecide(
+                            module.verdict(), module.judge().commit(), change::mayAffect, module::changes)
+                    : List.of();
+            if (!rows.isEmpty()) {
+                requests.add(new Request(module, rows));
+            }
+        }
+        return requests;
+    }
+
+    static Optional<Note> noteOn(Optional<String> problem, SuiteComparison comparison) {
+        return problem.map(reason ->
+                Note.background("The tests of " + comparison.base() + " could not run on the new code: " + reason));
     }
 
     /**
@@ -86,13 +117,10 @@ record OldVersions(Map<String, Trial> trials, List<MethodKey> methods, Optional<
         return Collections.unmodifiableSet(classes);
     }
 
-    private static OldVersions judge(
-            List<Request> asked,
-            SavedSuites earlier,
-            Map<String, SuiteCost> later,
-            SuiteComparison comparison,
-            Experiment experiment)
+    private static Inquiry judge(List<Request> asked, SavedSuites earlier, Runs.Counted result, Inquiry known)
             throws IOException, LimitException {
+        SuiteComparison comparison = known.comparison();
+        Map<String, SuiteCost> later = result.later();
         Map<String, Trial> trials = new LinkedHashMap<>();
         for (Request request : asked) {
             ModuleVerdict today = request.module();
@@ -101,7 +129,7 @@ record OldVersions(Map<String, Trial> trials, List<MethodKey> methods, Optional<
                     && !later.get(module).tests().isEmpty()
                     && earlier.baselines().containsKey(module)) {
                 ModuleVerdict old = ModuleVerdict.of(
-                        module, comparison.judgeOf(module, earlier, later.get(module), experiment.ported()));
+                        module, comparison.judgeOf(module, earlier, later.get(module), result.ported()));
                 trials.put(
                         module,
                         new Trial(
@@ -113,7 +141,8 @@ record OldVersions(Map<String, Trial> trials, List<MethodKey> methods, Optional<
                                         comparison.edits())));
             }
         }
-        return new OldVersions(trials, earlier.methodCosts().methods(), Optional.empty());
+        return known.with(new OldVersions(trials, earlier.methodCosts().methods()))
+                .noting(noteOn(result.problem(), comparison));
     }
 
     /** Today's keys of the rows that are decided in a module. */

@@ -1,11 +1,8 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
-import dev.postage.report.launch.LaunchException;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitException;
@@ -22,7 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Counts all that is about to fail once more, on both sides. Each round is one {@link Experiment} for all the questions
+ * Counts all that is about to fail once more, on both sides. Each round asks for one pair of runs for all the questions
  * that it can answer, and each row takes its result from the first round that settles it.
  *
  * <p>A row fails only if it again grows by more than its limit allowed in the first runs. A test that went from 10,000
@@ -32,7 +29,7 @@ import java.util.stream.Stream;
  * method. Such a run is ignored. If a row cannot be counted again, growth in changed code still fails, and growth
  * elsewhere gives exit code 4.
  */
-record Recount(SuiteComparison comparison, Experiment experiment) {
+record Recount(Inquiry inquiry) {
     /** From the cheapest to the last resort. */
     private enum Round {
         /** The suspects' classes. That can confirm growth but not clear it, since other tests may prepare it. */
@@ -65,10 +62,11 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
     /**
      * A second run of a module at both commits, without any test that the first runs lacked.
      *
+     * @param later the module on the new code
      * @param rows the open rows that did the same work again
      * @param whole false if only some classes ran, which can confirm growth but not clear it
      */
-    record Answer(SuiteCost earlier, SuiteCost later, Rerun.OfBothCommits rows, boolean whole) {}
+    record Answer(Runs.Counted counted, SuiteCost later, Rerun.OfBothCommits rows, boolean whole) {}
 
     /**
      * All that is asked, with the answers so far.
@@ -90,53 +88,48 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
     /** @param runsAnyway whether another question needs the round, so that joining it takes no further build */
     private record Plan(Round round, boolean oldTests, boolean runsAnyway) {}
 
-    Questions settle(Questions asked) throws LimitException, InterruptedException {
-        Questions questions = asked;
+    /** The rounds, in their order. */
+    List<RunRequest.Asker<Questions>> rounds() {
+        List<RunRequest.Asker<Questions>> rounds = new ArrayList<>();
         for (Round round : Round.values()) {
-            try {
-                questions = play(round, questions);
-            } catch (LaunchException | IOException e) {
-                questions = new Questions(
-                        questions.ofRows(),
-                        questions.ofHotMethods(),
-                        questions.background(),
-                        questions.inBackground(),
-                        Optional.of(e.getMessage().replace('\n', ' ')));
-            }
+            rounds.add(questions -> ask(round, questions));
         }
-        return questions;
+        return rounds;
     }
 
-    private Questions play(Round round, Questions questions)
-            throws LaunchException, IOException, LimitException, InterruptedException {
-        BackgroundSuspects background = questions.background();
+    private Optional<RunRequest<Questions>> ask(Round round, Questions questions) {
         Plan plan = plan(round, questions);
-        List<ModuleVerdict> inBackground = isDue(plan, background)
+        List<ModuleVerdict> inBackground = isDue(plan, questions.background())
                 ? questions.inBackground().stream()
-                        .filter(each -> !plan.oldTests() || experiment.hasOldTests(each))
+                        .filter(each -> !plan.oldTests() || inquiry.hasOldTests(each))
                         .toList()
                 : List.of();
         List<ModuleVerdict> modules = Stream.concat(
                         questions.all().filter(each -> isDue(plan, each)).map(Question::first), inBackground.stream())
                 .toList();
         if (modules.isEmpty() || (round == Round.CLASSES && savesNothing(plan, questions))) {
-            return questions;
+            return Optional.empty();
         }
-        Experiment.BothSides result = run(
-                plan,
-                modules,
-                questions.all().flatMap(each -> due(plan, each).stream()).toList());
-        return new Questions(
-                answered(questions.ofRows(), plan, result),
-                answered(questions.ofHotMethods(), plan, result),
-                inBackground.isEmpty()
-                                || inBackground.stream()
-                                        .anyMatch(each -> each.verdict().isCompared() && !isFit(result, each))
-                        ? background
-                        : background.after(new BackgroundCosts(comparison.edits())
-                                .workload(inBackground, SavedMethodCosts.of(result.earlier()), result.later())),
-                questions.inBackground(),
-                questions.problem());
+        List<JudgedTest> rows =
+                questions.all().flatMap(each -> due(plan, each).stream()).toList();
+        return RunRequest.of(
+                runs(plan, modules, rows),
+                result -> new Questions(
+                        answered(questions.ofRows(), plan, result),
+                        answered(questions.ofHotMethods(), plan, result),
+                        answered(questions.background(), inBackground, result),
+                        questions.inBackground(),
+                        result.problem().or(questions::problem)));
+    }
+
+    private BackgroundSuspects answered(BackgroundSuspects suspects, List<ModuleVerdict> modules, Runs.Counted result) {
+        if (modules.isEmpty()
+                || result.problem().isPresent()
+                || modules.stream().anyMatch(each -> each.verdict().isCompared() && !inquiry.isFit(result, each))) {
+            return suspects;
+        }
+        BackgroundCosts costs = new BackgroundCosts(inquiry.comparison().edits());
+        return suspects.after(costs.workload(modules, SavedMethodCosts.of(result.earlier()), result.later()));
     }
 
     private Plan plan(Round round, Questions questions) {
@@ -181,7 +174,7 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
     /** Whether the round runs the version of the tests that a question about these rows needs. */
     private boolean suits(Plan plan, Question<?> question, List<JudgedTest> rows) {
         List<ModuleVerdict> module = List.of(question.first());
-        if (plan.oldTests() ? !experiment.hasOldTests(question.first()) : question.ofOldTests()) {
+        if (plan.oldTests() ? !inquiry.hasOldTests(question.first()) : question.ofOldTests()) {
             return false;
         }
         return switch (plan.round()) {
@@ -228,63 +221,43 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
                         : plan.round() == Round.OLD_TESTS);
     }
 
-    private Experiment.BothSides run(Plan plan, List<ModuleVerdict> modules, List<JudgedTest> rows)
-            throws LaunchException, IOException, InterruptedException {
+    private Runs runs(Plan plan, List<ModuleVerdict> modules, List<JudgedTest> rows) {
         Set<String> classes = plan.round() == Round.CLASSES
                 ? classesOf(rows.stream().map(JudgedTest::cost).toList())
                 : Set.of();
         String why = classes.isEmpty() ? "to confirm a higher cost among all tests" : "to confirm a higher cost";
-        Experiment.Tests tests = new Experiment.Tests(why, modules, classes, Set.of());
-        if (plan.oldTests()) {
-            return experiment.runOldTests(tests);
-        }
-        return experiment.runInPlace(
-                plan.round() == Round.ALL_TESTS ? tests : tests.without(unshared(modules, rows).stream()));
+        Runs runs = new Runs(why, plan.oldTests() ? Runs.Tests.OLD : Runs.Tests.OWN, modules, classes);
+        return plan.oldTests() || plan.round() == Round.ALL_TESTS
+                ? runs
+                : runs.without(unshared(modules, rows).stream());
     }
 
     private Set<String> unshared(List<ModuleVerdict> modules, List<JudgedTest> suspects) {
         Set<String> tests = new TreeSet<>();
-        modules.forEach(module -> tests.addAll(module.unsharedTests(comparison.before())));
+        modules.forEach(
+                module -> tests.addAll(module.unsharedTests(inquiry.comparison().before())));
         suspects.forEach(row -> tests.remove(TestCost.nameOf(row.cost().method())));
         return tests;
     }
 
-    private <Q extends Question<Q>> List<Q> answered(List<Q> questions, Plan plan, Experiment.BothSides result)
+    private <Q extends Question<Q>> List<Q> answered(List<Q> questions, Plan plan, Runs.Counted result)
             throws IOException, LimitException {
         List<Q> answered = new ArrayList<>();
         for (Q question : questions) {
             answered.add(
-                    isDue(plan, question) && isFit(result, question.first())
+                    isDue(plan, question) && inquiry.isFit(result, question.first())
                             ? question.after(answer(question, plan, result))
                             : question);
         }
         return answered;
     }
 
-    /** Whether both sides ran the module to its end, with all metrics and no further tests. */
-    boolean isFit(Experiment.BothSides result, ModuleVerdict first) {
-        SuiteCost earlier = result.earlier().get(first.origin());
-        SuiteCost later = result.later().get(first.module());
-        return earlier != null
-                && later != null
-                && later.metrics().containsAll(first.verdict().cost().metrics())
-                && Stream.of(earlier, later).allMatch(run -> experiment.hasNoOtherTests(first.module(), run));
-    }
-
-    private Answer answer(Question<?> question, Plan plan, Experiment.BothSides result) {
+    private Answer answer(Question<?> question, Plan plan, Runs.Counted result) {
         ModuleVerdict first = question.first();
         return new Answer(
-                result.earlier().get(first.origin()),
+                result,
                 result.later().get(first.module()),
-                rerun(first, due(plan, question), result),
+                inquiry.rerun(first, due(plan, question), result),
                 plan.round() != Round.CLASSES);
-    }
-
-    /** The rows of a module that did the same work again, in a result that {@link #isFit}. */
-    Rerun.OfBothCommits rerun(ModuleVerdict first, List<JudgedTest> rows, Experiment.BothSides result) {
-        SavedSuite saved = SuiteBaseline.of(result.earlier().get(first.origin()))
-                .named("base", first.judge().base().newName());
-        SuiteCost later = saved.comparable(result.later().get(first.module()));
-        return Rerun.OfBothCommits.of(rows, later, saved, comparison.edits().changes());
     }
 }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Builds that collect the {@link RunawayTest}s whenever the base's tests run on the new code. Not thread-safe. */
-public final class RunawayWatch implements Builds {
+final class RunawayWatch implements Builds {
     /** Each test that never ends costs the whole time limit. */
     private static final int MAX_SKIPPED = 2;
 
@@ -30,7 +30,7 @@ public final class RunawayWatch implements Builds {
     private final Set<String> skipped = new TreeSet<>();
     private final Map<ReportedTest, RunawayTest> found = new LinkedHashMap<>();
 
-    public RunawayWatch(Builds builds, SavedSuites base, CountedSuites now) {
+    RunawayWatch(Builds builds, SavedSuites base, CountedSuites now) {
         this.builds = builds;
         this.runaways = new Runaways(
                 base,
@@ -41,7 +41,7 @@ public final class RunawayWatch implements Builds {
     }
 
     /** The runaway tests of all runs so far. */
-    public List<RunawayTest> found() {
+    List<RunawayTest> found() {
         return List.copyOf(found.values());
     }
 

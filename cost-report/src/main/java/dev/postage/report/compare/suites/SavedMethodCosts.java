@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,11 +58,17 @@ public record SavedMethodCosts(
     /** @param known the methods of another instance, whose rows stay valid with the result's */
     static SavedMethodCosts of(Map<String, SuiteCost> suites, List<MethodKey> known) {
         List<MethodKey> methods = new ArrayList<>(known);
+        Map<MethodKey, Integer> positions = new HashMap<>();
+        for (int position = 0; position < methods.size(); position++) {
+            positions.put(methods.get(position), position);
+        }
         Map<MethodName, Integer> indexes = new HashMap<>();
-        ToIntFunction<InclusiveCost> index = cost -> indexes.computeIfAbsent(cost.method(), _ -> {
-            methods.add(MethodCost.keyOf(cost));
-            return methods.size() - 1;
-        });
+        ToIntFunction<InclusiveCost> index = cost -> indexes.computeIfAbsent(
+                cost.method(),
+                _ -> positions.computeIfAbsent(MethodCost.keyOf(cost), key -> {
+                    methods.add(key);
+                    return methods.size() - 1;
+                }));
         Map<String, Map<String, String>> rows = new TreeMap<>();
         suites.forEach((module, suite) -> suite.tests()
                 .forEach(row -> rows.computeIfAbsent(module, _ -> new TreeMap<>())
@@ -147,14 +154,25 @@ public record SavedMethodCosts(
         return costsIn(background.getOrDefault(module, "1"), 1, keys, SavedMethodCosts::judgedPart);
     }
 
-    /** The names of a module's {@linkplain TestCost#isUnmetered unmetered} rows. */
-    Set<String> unmetered(String module) {
-        MethodName name = InclusiveCost.UNMETERED;
-        int index = methods.indexOf(new MethodKey(name.className(), name.name(), name.descriptor()));
-        return rows.getOrDefault(module, Map.of()).entrySet().stream()
-                .filter(row -> index >= 0 && row.getValue().contains(" " + index + ","))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+    /** A copy with only the rows that have such a name. */
+    SavedMethodCosts withOnly(Predicate<String> names) {
+        Map<String, Map<String, String>> kept = new TreeMap<>();
+        rows.forEach((module, own) -> {
+            kept.put(module, new TreeMap<>(own));
+            kept.get(module).keySet().removeIf(names.negate());
+        });
+        return new SavedMethodCosts(methods, kept, background);
+    }
+
+    /** A copy in which the rows of these suites replace their namesakes. */
+    SavedMethodCosts updatedBy(Map<String, SuiteCost> suites) {
+        SavedMethodCosts fresh = of(suites, methods);
+        Map<String, Map<String, String>> all = new TreeMap<>(rows);
+        fresh.rows.forEach((module, own) -> {
+            all.put(module, new TreeMap<>(rows.getOrDefault(module, Map.of())));
+            all.get(module).putAll(own);
+        });
+        return new SavedMethodCosts(fresh.methods, all, background);
     }
 
     /** Today's keys of the methods of each row and each background that has run one of these. */
@@ -169,6 +187,11 @@ public record SavedMethodCosts(
                         .collect(Collectors.toSet()))
                 .filter(ran -> !Collections.disjoint(ran, wanted))
                 .toList();
+    }
+
+    /** The edited methods whose earlier versions have run, in any test or in the background. */
+    Collection<MethodKey> successorsIn(Edits edits) {
+        return edits.successors(Set.copyOf(methods)).values();
     }
 
     /**

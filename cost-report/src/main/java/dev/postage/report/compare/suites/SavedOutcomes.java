@@ -2,6 +2,7 @@ package dev.postage.report.compare.suites;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * How the tests of a base commit ended.
@@ -34,5 +35,18 @@ public record SavedOutcomes(
                 change.apply(ran),
                 change.apply(skipped),
                 change.apply(missing));
+    }
+
+    SavedOutcomes plus(SavedOutcomes other) {
+        return new SavedOutcomes(
+                both(failing, other.failing),
+                both(unfinished, other.unfinished),
+                both(ran, other.ran),
+                both(skipped, other.skipped),
+                both(missing, other.missing));
+    }
+
+    private static List<ReportedTest> both(List<ReportedTest> some, List<ReportedTest> others) {
+        return Stream.concat(some.stream(), others.stream()).toList();
     }
 }

@@ -10,6 +10,7 @@ import dev.postage.report.code.loops.ItemCalls;
 import dev.postage.report.code.tests.TestCodeUse;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.runs.MethodKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,18 +89,23 @@ public record SavedSuites(
 
     /** A copy with only the counts of a further run, whose table of methods extends this one's. */
     SavedSuites recounted(Map<String, SuiteCost> suites) {
-        return with(suites, Map.of());
+        return recounted(suites, methodCosts.methods());
+    }
+
+    /** The same, for a table that has been extended before. */
+    SavedSuites recounted(Map<String, SuiteCost> suites, List<MethodKey> methods) {
+        return with(suites, Map.of(), methods);
     }
 
     /** A copy with the counts of a further run in some modules. */
     SavedSuites updated(Map<String, SuiteCost> suites) {
-        return with(suites, baselines);
+        return with(suites, baselines, methodCosts.methods());
     }
 
-    private SavedSuites with(Map<String, SuiteCost> suites, Map<String, SavedSuite> others) {
+    private SavedSuites with(Map<String, SuiteCost> suites, Map<String, SavedSuite> others, List<MethodKey> methods) {
         Map<String, SavedSuite> again = new TreeMap<>(others);
         suites.forEach((module, suite) -> again.put(module, SuiteBaseline.of(suite)));
-        SavedMethodCosts costs = SavedMethodCosts.of(suites, methodCosts.methods());
+        SavedMethodCosts costs = SavedMethodCosts.of(suites, methods);
         if (!others.isEmpty()) {
             methodCosts.rows().forEach(costs.rows()::putIfAbsent);
             methodCosts.background().forEach(costs.background()::putIfAbsent);

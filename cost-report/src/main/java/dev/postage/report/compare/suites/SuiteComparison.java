@@ -3,7 +3,7 @@ package dev.postage.report.compare.suites;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.code.changes.CodeChange;
 import dev.postage.report.code.changes.Edits;
-import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.compare.sides.TestFindings;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.InlinedChanges;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -49,43 +50,51 @@ public record SuiteComparison(
         return change.edits();
     }
 
+    /** What the tests have shown, with what the changed methods cost in them and on other threads. */
+    public record Compared(TestFindings findings, List<MethodWorkload> workloads) {}
+
     /**
-     * Adds one report for each module with tests, and one for each test or module that has begun to fail.
+     * Makes one report for each module with tests, and one for each test or module that has begun to fail.
      *
      * @param earlier runs the tests of the base again, as {@code later} does those of the working tree
-     * @return what the changed methods cost in the tests and on other threads
+     * @param countedBase the base's first run; empty if its counts came from the cache
      * @throws LimitException if a limit cannot apply to tests
      */
-    public List<MethodWorkload> addTo(Findings findings, SuiteCounter earlier, SuiteCounter later)
+    public Compared compare(SuiteCounter earlier, SuiteCounter later, Optional<CountedSuites> countedBase)
             throws IOException, LimitException, InterruptedException {
         Map<String, Draft> failures = newFailures();
-        OpenQuestions.Settled settled = new EqualData(earlier, later, findings)
-                .applyTo(questions(earlier, later))
-                .settle(findings);
+        RunawayWatch watch = new RunawayWatch(later.builds(), before, now);
+        Inquiry firstRuns = Inquiry.of(this);
+        Experiment experiment =
+                new Experiment(earlier, new SuiteCounter(watch, later.commit(), later.agent()), firstRuns);
+        OpenQuestions.Settled settled = new OpenQuestions(experiment, failures.isEmpty()).settle(firstRuns);
+
         Map<String, JudgedSuite> verdicts = withChangedMethods(settled.verdicts());
         UncountedTests uncounted = new UncountedTests(this, verdicts.values());
-
+        Map<String, Draft> reports = new LinkedHashMap<>();
         verdicts.forEach((module, verdict) -> {
             Draft report = uncounted.report(module, verdict);
-            findings.put(label(module), change.sparesProduct() ? report.needingNoCheck() : report);
+            reports.put(label(module), change.sparesProduct() ? report.needingNoCheck() : report);
         });
-        findings.uncountableModules().addAll(uncounted.uncountableModules());
-        failures.forEach(findings::put);
-        return settled.workloads();
+        reports.putAll(failures);
+        List<String> unchecked = new ArrayList<>(now.lackingCounts());
+        countedBase.map(CountedSuites::lackingCounts).ifPresent(unchecked::addAll);
+        unchecked.addAll(before.troubles().keySet());
+        TestFindings.Modules modules = new TestFindings.Modules(
+                unchecked, uncounted.uncountableModules(), List.copyOf(settled.withSuspects()));
+        return new Compared(
+                new TestFindings(reports, settled.notes(), List.copyOf(settled.hotMethods()), modules, watch.found()),
+                settled.workloads());
     }
 
     /** Judges the first runs. */
-    OpenQuestions questions(SuiteCounter earlier, SuiteCounter later) throws IOException, LimitException {
+    List<ModuleVerdict> firstVerdicts() throws IOException, LimitException {
         List<ModuleVerdict> first = new ArrayList<>();
         for (Map.Entry<String, SuiteCost> suite : now.suites().entrySet()) {
             Set<String> sameSource = suite.getValue().code().files().testsFrom(change.unchangedFiles());
             first.add(ModuleVerdict.of(suite.getKey(), judgeOf(suite.getKey(), before, suite.getValue(), sameSource)));
         }
-        return new OpenQuestions(
-                this,
-                first,
-                new Experiment(earlier, later, this, first),
-                newFailures().isEmpty());
+        return first;
     }
 
     /** A copy with other first runs of some modules, and with more tests whose data is unequal. */
@@ -165,7 +174,8 @@ public record SuiteComparison(
                                 == TestStatus.UNEQUAL_DATA),
                 edits().methods(),
                 sameSource,
-                inlinedIn(module, suite));
+                inlinedIn(module, suite),
+                change.files().resources());
         return new ModuleJudge(commit.inlined().addTo(suite), counts, commit, terms.limits(), terms.strict());
     }
 

@@ -99,14 +99,6 @@ public record TestCost(
         return row.kind() == RowKind.TEST && row.handsOver() && ownThread.isEmpty();
     }
 
-    /**
-     * Whether the agent has stopped totalling its methods, because it ran so long. Its totals and the code that it ran
-     * are complete, but include its scaffolding.
-     */
-    public boolean isUnmetered() {
-        return inclusive().stream().anyMatch(cost -> cost.method().equals(InclusiveCost.UNMETERED));
-    }
-
     /** Whether it is the row of a handler, whose work another row includes. */
     public boolean isHandler() {
         return method().className().isEmpty() && HandlerRow.is(method().name());

@@ -100,10 +100,7 @@ record VerdictSentence(Result report, PatchCoverage coverage) {
 
     /** The clause on growth that breaks no limit, but that the author should look at. */
     Optional<Text> suspiciousGrowth() {
-        Optional<Text> named = RunawaySection.clause(report)
-                .map(Text::of)
-                .or(() -> ofFindings(_ -> true, false))
-                .or(() -> outsideRows(_ -> true));
+        Optional<Text> named = ofFindings(_ -> true, false).or(() -> outsideRows(_ -> true));
         if (named.isPresent()) {
             return named;
         }
@@ -216,6 +213,10 @@ record VerdictSentence(Result report, PatchCoverage coverage) {
     }
 
     private String obstacle() {
+        Optional<String> runaway = RunawaySection.clause(report);
+        if (runaway.isPresent()) {
+            return runaway.get();
+        }
         if (NotCheckedNotes.lacksLimits(report)) {
             return "there is neither a limit nor a baseline for "
                     + PlainText.abridged(report.gaps().unlimited(), ", ", MAX_NAMED, "scenario");

@@ -1,6 +1,5 @@
 package dev.postage.report.measure.compiled;
 
-import dev.postage.timing.ContactGuard;
 import dev.postage.report.code.classes.ClassFile;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.launch.LaunchException;
@@ -16,6 +15,7 @@ import dev.postage.report.runs.CompiledCode.Survivor;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.timing.CompiledProbe;
+import dev.postage.timing.ContactGuard;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -49,7 +49,9 @@ record CompiledJvm(PlainRunner runner, ScenarioPlan plan, Cost cost, ClassFile m
     private static final String INCOMPLETE = "its JVM ended without a complete result";
 
     private static final List<String> PROBE = List.of(
-            CompiledProbe.class.getName(), ContactGuard.class.getName(), "one.profiler.AsyncProfiler",
+            CompiledProbe.class.getName(),
+            ContactGuard.class.getName(),
+            "one.profiler.AsyncProfiler",
             "one.profiler.AsyncProfilerMXBean",
             "one.profiler.Counter");
 

@@ -1,16 +1,16 @@
 package dev.postage.report.measure.compiled;
 
-import java.nio.file.Files;
-import java.util.List;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Map;
 import dev.postage.agent.instrument.clock.GuardCalls;
 import dev.postage.timing.ContactGuard;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
-import java.io.DataOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 
 /** The classes of a JDK that {@link ContactGuard} replaces. They are rewritten here, so that the program's JVM need not. */
 final class GuardedJdk {
@@ -18,7 +18,8 @@ final class GuardedJdk {
 
     /** Writes them as the guard reads them. */
     static void write(Path javaHome, DataOutputStream out) throws IOException {
-        try (FileSystem image = FileSystems.newFileSystem(URI.create("jrt:/"), Map.of("java.home", javaHome.toString()))) {
+        try (FileSystem image =
+                FileSystems.newFileSystem(URI.create("jrt:/"), Map.of("java.home", javaHome.toString()))) {
             Path base = image.getPath("/modules/java.base");
             List<String> names = GuardCalls.classNames().stream()
                     .filter(name -> Files.exists(base.resolve(name + ".class")))

@@ -33,6 +33,10 @@ public sealed interface Base permits Base.Saved, BaseCommit {
         return InlinedChanges.NONE;
     }
 
+    default List<String> editedResources() {
+        return List.of();
+    }
+
     /** The most instructions that the main code can have saved in each run of a row. A baseline cannot tell. */
     default long mainSaving(JudgedTest row) {
         return Long.MAX_VALUE;

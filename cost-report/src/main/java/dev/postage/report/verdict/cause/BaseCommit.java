@@ -22,6 +22,7 @@ import java.util.function.LongFunction;
  * @param edits the edited methods of the main code, by their keys
  * @param sameSource the test classes that are not edited, even if they are compiled differently
  * @param inlined the changed inline functions that the later suite has copies of
+ * @param editedResources the names of the main resources that differ between the commits, in any module
  */
 public record BaseCommit(
         String name,
@@ -29,7 +30,8 @@ public record BaseCommit(
         UnreliableRows unreliable,
         Map<MethodKey, EditedMethod> edits,
         Set<String> sameSource,
-        InlinedChanges inlined)
+        InlinedChanges inlined,
+        List<String> editedResources)
         implements Base {
     /** The label of a method's instructions without its callees, in {@link #rows}. */
     public static final String OWN_INSTRUCTIONS = "own";

@@ -36,17 +36,27 @@ public final class SuiteChanges {
     /**
      * @param sameSource the test classes that are not edited, even if they are compiled differently
      * @param inlined the changed inline functions, which the suite's rows must already list
+     * @param editedResources the names of the main resources that differ between two commits, in any module
      */
-    public SuiteChanges(SavedSuite baseline, JudgedSuite suite, Set<String> sameSource, InlinedChanges inlined) {
+    public SuiteChanges(
+            SavedSuite baseline,
+            JudgedSuite suite,
+            Set<String> sameSource,
+            InlinedChanges inlined,
+            List<String> editedResources) {
         this.baseline = baseline;
         this.now = suite.cost();
         this.inlined = inlined;
         this.code = withNewCode(sameSource, suite.tests());
         this.reach = new ChangeReach(
                 code, now.code(), SuiteCost.methodCosts(withoutNewEndpoints(suite.tests())), /* anySetUp= */ true);
-        baseline.changedResources(now)
-                .forEach(change -> resources.put(
-                        change, now.code().files().classesNaming(change.key().className())));
+        List<CodeChange> changed = new ArrayList<>(baseline.changedResources(now));
+        changed.addAll(now.code()
+                .files()
+                .resources()
+                .changesElsewhere(baseline.code().inventory().resources(), editedResources));
+        changed.forEach(change -> resources.put(
+                change, now.code().files().classesNaming(change.key().className())));
     }
 
     /** A new method is a change wherever it runs, even in a new class. Merely declaring it changes nothing. */
@@ -113,6 +123,11 @@ public final class SuiteChanges {
     /** The changes that the row ran, or that prepare a class which it uses. */
     public Set<CodeChange> reaching(OwnGrowth row) {
         return reach.of(row.cost()).keySet();
+    }
+
+    /** Whether any of those changes is outside the test code. */
+    public boolean reachesProduct(TestCost row) {
+        return row.details().isPresent() && !reach.of(row).keySet().stream().allMatch(CodeChange::ofTests);
     }
 
     /** The changes outside the test code that the row ran. */

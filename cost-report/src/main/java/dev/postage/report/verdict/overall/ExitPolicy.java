@@ -25,8 +25,10 @@ public record ExitPolicy(Demands demands, Gaps gaps, Set<String> changedLibrarie
      *
      * @param unexplainedGrowth whether one of the methods now costs more, and its tests do not explain that
      * @param hotMethod whether a hot method may call changed code, and was not checked
+     * @param runaway whether the base's version of an edited test no longer finishes
      */
-    public record UncheckedCode(Set<MethodKey> methods, boolean unexplainedGrowth, boolean hotMethod) {}
+    public record UncheckedCode(
+            Set<MethodKey> methods, boolean unexplainedGrowth, boolean hotMethod, boolean runaway) {}
 
     public static final Rule<ExitPolicy> NO_LIMIT = new Rule<>(
             "no limit",
@@ -58,6 +60,12 @@ public record ExitPolicy(Demands demands, Gaps gaps, Set<String> changedLibrarie
                     + " instructions each, and " + ComparedWork.MAX_ADDED + " in all.",
             it -> it.unchecked.unexplainedGrowth);
 
+    public static final Rule<ExitPolicy> RUNAWAY_TEST = new Rule<>(
+            "runaway test",
+            "The base's version of an edited test overflows the stack, runs out of memory or never ends on the"
+                    + " new code.",
+            it -> it.unchecked.runaway);
+
     /** The rules that give a report exit code 4 although it breaks no limit. */
     public static final List<Rule<ExitPolicy>> RULES = List.of(
             new Rule<>(
@@ -82,6 +90,7 @@ public record ExitPolicy(Demands demands, Gaps gaps, Set<String> changedLibrarie
                             + " method was not checked.",
                     it -> it.lacksModules() && (!it.changedLibraries.isEmpty() || !it.unchecked.methods.isEmpty())),
             LOST_COMPARISON,
+            RUNAWAY_TEST,
             MISSING_TESTS,
             UNCOUNTABLE_TESTS,
             SKIPPED_BENCHMARKS);

@@ -5,7 +5,6 @@ import dev.postage.agent.counts.MethodName;
 import dev.postage.report.code.changes.CodeChange;
 import dev.postage.report.code.changes.Edits;
 import dev.postage.report.cost.methods.MethodCost;
-import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
@@ -14,7 +13,6 @@ import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.cause.BaseCommit;
 import dev.postage.report.verdict.cause.Shares;
 import dev.postage.report.verdict.change.SuiteChanges;
-import dev.postage.report.verdict.overall.ComparedWork;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,42 +30,29 @@ public final class EditedTests {
     private EditedTests() {}
 
     /**
-     * The rows that have grown by enough to fail, and those whose edit leaves a changed or a hot method unchecked.
+     * The rows that have grown by enough to fail, and those whose edit could hide the effect of a change.
      *
-     * @param matters decides, from the methods that a row ran at the base, whether other tests cannot replace it
-     * @param changes only asked for if a row may matter
+     * @param affected decides that from the methods that a row ran at the base. What it runs today counts too
+     * @param changes only asked for if a row may be edited
      */
     public static List<JudgedTest> toDecide(
-            JudgedSuite today, BaseCommit base, Predicate<Set<MethodKey>> matters, Supplier<SuiteChanges> changes) {
+            JudgedSuite today, BaseCommit base, Predicate<Set<MethodKey>> affected, Supplier<SuiteChanges> changes) {
+        List<JudgedTest> chosen = new ArrayList<>();
+        today.tests().stream().filter(row -> row.editedGrowth().isPresent()).forEach(chosen::add);
         List<JudgedTest> others = today.tests().stream()
                 .filter(row -> row.runsBefore() > 0 && (row.edited() || !row.ranAsOften()))
                 .filter(row -> row.editedGrowth().isEmpty()
                         && row.grown().isEmpty()
                         && !row.cost().isFailing()
                         && !base.unreliable().unfinished().test(row.method()))
-                .filter(row -> matters.test(base.methodsIn(row.cost())))
                 .toList();
-        return Stream.concat(
-                        today.tests().stream().filter(row -> row.editedGrowth().isPresent()),
-                        others.isEmpty() ? Stream.empty() : withOtherTests(others, today, changes.get()))
-                .toList();
-    }
-
-    /**
-     * Decides which changed methods the edited tests may have to check. A shard cannot know, since other shards may
-     * have most of a method's work, and must not pass where one run of all tests would fail.
-     *
-     * @param work what they cost in all modules; asked for at most once, and only if needed. The result is not
-     *     thread-safe
-     */
-    public static Predicate<MethodKey> uncheckedIn(Supplier<MethodWorkload> work, boolean inShard) {
-        List<MethodWorkload> once = new ArrayList<>();
-        return method -> {
-            if (!inShard && once.isEmpty()) {
-                once.add(work.get());
-            }
-            return inShard || !new ComparedWork(once.getFirst(), method).isMostOfBothSides();
-        };
+        if (!others.isEmpty()) {
+            SuiteChanges changed = changes.get();
+            withOtherTests(others, today, changed)
+                    .filter(row -> affected.test(base.methodsIn(row.cost())) || changed.reachesProduct(row.cost()))
+                    .forEach(chosen::add);
+        }
+        return chosen;
     }
 
     /**

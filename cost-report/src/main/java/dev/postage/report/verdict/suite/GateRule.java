@@ -45,7 +45,8 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
     }
 
     private JudgedSuite judge(JudgedSuite checked) {
-        SuiteChanges changes = new SuiteChanges(baseline, checked, base.sameSource(), base.inlined());
+        SuiteChanges changes =
+                new SuiteChanges(baseline, checked, base.sameSource(), base.inlined(), base.editedResources());
         JudgedSuite marked =
                 checked.map(row -> row.comparesOwnCost() && changes.isEdited(OwnGrowth.of(row)) ? row.asEdited() : row);
         MeasuredRules rules = new MeasuredRules(changes, marked, base, rerun, strict);

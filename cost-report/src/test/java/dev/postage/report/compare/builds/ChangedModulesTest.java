@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ChangedModulesTest {
     @Test
@@ -56,5 +57,24 @@ final class ChangedModulesTest {
     void namesNoModuleIfAnyOtherFileHasChanged() {
         assertThat(ChangedModules.of(List.of("core/src/main/java/A.java", "bom/pom.xml")))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"resources/rules.txt", "resources/Rule.java", "resources/rules.md", "java/rules.txt"})
+    void namesNoModuleIfAMainResourceHasChanged(String file) {
+        assertThat(ChangedModules.of(List.of("rules/src/main/" + file))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "core/src/main/java/A.java, true",
+        "src/test/kotlin/ATest.kt, true",
+        "docs/guide.md, true",
+        "src/test/resources/A.java, false",
+        "src/main/resources/help.md, false",
+        "build.gradle.kts, false"
+    })
+    void tellsSourcesFromOtherFiles(String file, boolean expected) {
+        assertThat(ChangedModules.areSources(List.of(file))).isEqualTo(expected);
     }
 }

@@ -32,7 +32,7 @@ final class EveryRuleIsNeededTest {
 
     /**
      * {@link ShardsTest} has the case for merged shards, {@code QueryComparisonTest} those for queries, and {@code
-     * ExitPolicyTest} that for benchmarks. {@code BuildServerReadTest} has the one without limits.
+     * ExitPolicyTest} that for benchmarks. {@code BuildServerReadTest} has the one without limits, and {@link RunawaysTest} its own.
      */
     static Stream<Named<Rule<?>>> rules() {
         return SuiteRules.all()
@@ -41,6 +41,7 @@ final class EveryRuleIsNeededTest {
                                 QueryRules.READ_FOR_EACH_ITEM,
                                 QueryRules.LOST_CONDITION,
                                 ExitPolicy.SKIPPED_BENCHMARKS,
+                                ExitPolicy.RUNAWAY_TEST,
                                 ExitPolicy.NO_LIMIT)
                         .contains(rule))
                 .map(rule -> Named.of(rule.name(), rule));

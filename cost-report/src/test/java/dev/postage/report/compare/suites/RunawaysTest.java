@@ -87,22 +87,23 @@ final class RunawaysTest {
     }
 
     @Test
-    void theReportSaysItFirstAndKeepsItsExitCode() throws Exception {
+    void theReportSaysItFirstAndHasNoVerdict() throws Exception {
         Result passed =
                 new ScriptedBuilds(folder, Map.of("change", "m0", "base", "a=1k m0=50", "now", "a=1k m0=50")).compare();
 
         List<RunawayTest> runaways = failed("a=1", OVERFLOW);
         Draft draft = Draft.of(passed).mapGaps(gaps -> gaps.withRunawayTests(runaways));
 
-        Result report =
-                ReportDocument.read(ReportDocument.of(draft.finish()).json()).result();
+        Result report = ReportDocument.read(
+                        ReportDocument.of(draft.finishCheck(false)).json())
+                .result();
 
-        assertThat(report.exitCode()).isZero();
+        assertThat(report.exitCode()).isEqualTo(4);
         assertThat(TerminalReport.render(report, false))
-                .startsWith("Passed, but an old test now overflows the stack")
+                .startsWith("No verdict: an old test now overflows the stack")
                 .contains("A.runs", "Cart.m5 keeps calling itself");
         assertThat(MarkdownReport.render(report).lines().findFirst().orElseThrow())
-                .endsWith("Passed, but an old test now overflows the stack");
+                .endsWith("No verdict: an old test now overflows the stack");
     }
 
     private List<RunawayTest> failed(String atBase, String message) throws Exception {

@@ -52,6 +52,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     static final Commit BASE = new Commit("base", "1");
     static final Commit NOW = new Commit("now", "2");
     private static final Commit MIXED = new Commit("mixed", "2");
+    private static final Commit REVERSED = new Commit("reversed", "1");
 
     /** Each run so far: the commit, {@code plain} if it had no agent, and the tests that ran. */
     final List<String> runs = new ArrayList<>();
@@ -77,6 +78,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
      *     thread, which includes that many instructions outside the tests. {@code module} renames the module after the
      *     base, and {@code broken} lists the commits at which a second module does not compile. With {@code cached}, the
      *     base has yet to be built. Without {@code mixed}, only edited tests cost there what they did at the base.
+     *     {@code reversed} has the tests of {@code now} that pass on the base.
      *     {@code code} is like {@code change}, but applies to both commits. {@code files} has the paths that differ,
      *     and {@code upgraded} a jar that the report lists as changed
      */
@@ -120,8 +122,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                 .map(ScriptedTest::sourceFile)
                 .collect(Collectors.toSet());
         MethodComparison methods = new MethodComparison(before.classes().main().editsIn(now.classes()));
-        Findings findings = new Findings(this, List.of());
-        new SuiteComparison(
+        SuiteComparison.Compared compared = new SuiteComparison(
                         "base",
                         before,
                         now,
@@ -132,10 +133,10 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                                 options.contains("strict"),
                                 shard.isPresent(),
                                 options.contains("in-place")))
-                .addTo(findings, counter(BASE), counter(NOW))
-                .forEach(methods::add);
-        findings.uncheckedModules().addAll(now.lackingCounts());
-        findings.uncheckedModules().addAll(base.lackingCounts());
+                .compare(counter(BASE), counter(NOW), Optional.of(base));
+        compared.workloads().forEach(methods::add);
+        Findings findings = new Findings(this, List.of());
+        findings.setTests(compared.findings());
         SuiteComparisonNotes gaps = new SuiteComparisonNotes("base", before, Optional.of(base), now);
         gaps.warnings(shard).forEach(findings::add);
         gaps.background().forEach(findings::add);
@@ -160,7 +161,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                     lines);
             ShardResult.Gaps missing = Shards.gaps(
                     now.unmatched(Stream.ofNullable(script.get("limit")).toList()),
-                    findings,
+                    compared.findings().modules(),
                     Optional.of(now),
                     Optional.of(moved.followed()));
             findings.settleWith(draft -> Shards.settle(draft, shard.get(), request, methods.forMerging(), missing));
@@ -287,6 +288,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         return Stream.of(alone ? " alone" : seeded ? " seeded" : kind, kind, again, "")
                 .flatMap(suffix -> Stream.ofNullable(script.get(commit.name() + suffix)))
                 .findFirst()
+                .or(() -> Optional.of("").filter(_ -> commit.equals(REVERSED)))
                 .orElseThrow(() -> new AssertionError("the script has no run of " + commit.name()));
     }
 
@@ -324,9 +326,10 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
 
     @Override
     public Commit withTestsOf(Commit other, Commit commit) throws IOException {
-        build(other);
-        compile(MIXED, other);
-        return MIXED;
+        build(BASE);
+        Commit mix = other.equals(BASE) ? MIXED : REVERSED;
+        compile(mix, other);
+        return mix;
     }
 
     @Override
@@ -361,8 +364,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     }
 
     private ScriptedCode codeOf(Commit commit) {
-        return ScriptedCode.of(
-                script.getOrDefault("code", "") + " " + (commit.equals(BASE) ? "" : script.getOrDefault("change", "")));
+        return ScriptedCode.of(script.getOrDefault("code", "") + " "
+                + (commit.hash().equals(BASE.hash()) ? "" : script.getOrDefault("change", "")));
     }
 
     private List<ScriptedTest> testsOf(Commit commit) {

@@ -60,7 +60,6 @@ import java.util.stream.Stream;
  *   <li>{@code mockito=N}: the part of its {@code mocks} that is that library's own code
  *   <li>{@code random}, {@code clock}: its class has a source of data that can be seeded, or one that cannot
  *   <li>{@code untotalled}: the cost of its methods with their callees is unknown
- *   <li>{@code unmetered}: it ran so long that the agent stopped totalling them
  *   <li>{@code movable}: it makes a call, by which it can be recognised in another class
  *   <li>{@code removed}: only its class remains, so that no new class looks like that one renamed
  *   <li>{@code arguments=N}: the digest of its arguments; {@code loop=N}: the instructions of the test method itself
@@ -88,7 +87,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
                     + "|own|json-(api|bind)|objects|bytes|once|runs|peak|edited|recompiled|nested|fails|hangs|skipped|retried|lost"
                     + "|overflows|uncounted|exact|mocks|whole|incidental|turns|locks|shared|mock.calls"
                     + "|thrown|frames|random|clock|inlines|beside-edit|mockito"
-                    + "|endpoint|direct|untotalled|unmetered|arguments|loop|lambda|throughout|waitless|jvms|async|throws|movable|removed"
+                    + "|endpoint|direct|untotalled|arguments|loop|lambda|throughout|waitless|jvms|async|throws|movable|removed"
                     + "|expected)");
 
     /** Semicolons separate the tests. */
@@ -242,11 +241,6 @@ record ScriptedTest(String name, Map<String, Long> words) {
                 }
             }
         });
-        if (is("unmetered")) {
-            costs.clear();
-            costs.add(new InclusiveCost(
-                    InclusiveCost.UNMETERED, 1, 0, 0, Map.of(InclusiveCost.MOCK_CALLS, number("mock.calls"))));
-        }
         Optional<CodeCounts.HandedOver> started = part("started")
                 .findFirst()
                 .map(work -> new CodeCounts.HandedOver(

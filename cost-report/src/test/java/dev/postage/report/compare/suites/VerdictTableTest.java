@@ -40,7 +40,7 @@ final class VerdictTableTest {
     private static final String SAVED = "saved-";
 
     private static final Pattern KEY = Pattern.compile(
-            "(base|now|mixed)( again| narrow| plain| seeded)?|code|change|hot|options|limit|accept|jar|outside|module"
+            "(base|now|mixed|reversed)( again| narrow| plain| seeded)?|code|change|hot|options|limit|accept|jar|outside|module"
                     + "|files|broken|cached|verdict|rule|needs|waiver|opens|says|never says|saves|then runs");
 
     private static final Pattern OPTIONS = Pattern.compile("( ?(strict|require-checked|rerun|save|in-place))*");

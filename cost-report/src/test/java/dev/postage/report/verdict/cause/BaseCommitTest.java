@@ -1,5 +1,6 @@
 package dev.postage.report.verdict.cause;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.suite.InlinedChanges;
@@ -37,6 +38,6 @@ final class BaseCommitTest {
     }
 
     private static BaseCommit base(Map<String, LongFunction<Map<MethodKey, Counts>>> rows) {
-        return new BaseCommit("base", rows, UnreliableRows.NONE, Map.of(), Set.of(), InlinedChanges.NONE);
+        return new BaseCommit("base", rows, UnreliableRows.NONE, Map.of(), Set.of(), InlinedChanges.NONE, List.of());
     }
 }

@@ -87,7 +87,11 @@ final class HotBlameTest {
         SavedSuite base = SuiteBaseline.of(earlier);
         SuiteCost now = side(story, "$2");
         SuiteChanges changes = new SuiteChanges(
-                base, new SuiteJudge(Optional.of(base), List.of()).judge(now), Set.of(), InlinedChanges.NONE);
+                base,
+                new SuiteJudge(Optional.of(base), List.of()).judge(now),
+                Set.of(),
+                InlinedChanges.NONE,
+                List.of());
         Edits edits = BuiltCode.of(classesOf(earlier)).editsIn(classesOf(now));
 
         assertThat(new HotBlame(sampleOf(story), story.metric(), edits, changes)

@@ -59,7 +59,7 @@ final class ExitPolicyTest {
                 new ExitPolicy.Demands(asked, /* limits= */ false),
                 none,
                 Set.of(),
-                new ExitPolicy.UncheckedCode(Set.of(), grown, hot));
+                new ExitPolicy.UncheckedCode(Set.of(), grown, hot, /* runaway= */ false));
 
         assertThat(policy.requiresAllChanges()).as(story).isTrue();
     }
@@ -72,8 +72,8 @@ final class ExitPolicyTest {
     }
 
     private static ExitPolicy policy(Gaps gaps, Set<String> changedLibraries) {
-        ExitPolicy.UncheckedCode none =
-                new ExitPolicy.UncheckedCode(Set.of(), /* unexplainedGrowth= */ false, /* hotMethod= */ false);
+        ExitPolicy.UncheckedCode none = new ExitPolicy.UncheckedCode(
+                Set.of(), /* unexplainedGrowth= */ false, /* hotMethod= */ false, /* runaway= */ false);
         return new ExitPolicy(
                 new ExitPolicy.Demands(/* allChanges= */ false, /* limits= */ false), gaps, changedLibraries, none);
     }

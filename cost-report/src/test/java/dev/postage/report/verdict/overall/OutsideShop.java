@@ -67,8 +67,8 @@ record OutsideShop(Path folder) {
     /** The same between two commits. */
     String betweenCommits(SampleSuite before, SampleSuite now) throws IOException, LimitException {
         Optional<SavedSuite> saved = Optional.of(SuiteBaseline.of(before.read(folder)));
-        BaseCommit base =
-                new BaseCommit("base", Map.of(), UnreliableRows.NONE, Map.of(), Set.of(), InlinedChanges.NONE);
+        BaseCommit base = new BaseCommit(
+                "base", Map.of(), UnreliableRows.NONE, Map.of(), Set.of(), InlinedChanges.NONE, List.of());
         return describe(
                 SuiteGate.judge(now.read(folder), saved, base, new Rerun.NotTried(), List.of(), /* strict= */ false));
     }

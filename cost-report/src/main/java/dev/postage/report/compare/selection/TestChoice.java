@@ -1,0 +1,86 @@
+package dev.postage.report.compare.selection;
+
+import dev.postage.report.code.classes.CompiledClass;
+import dev.postage.report.compare.selection.TestReach.TestClass;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+
+/**
+ * The test classes that a comparison counts. All names of classes are those of top-level ones.
+ *
+ * @param base what the choice was made from
+ * @param edited those of the classes that are new, edited or gone
+ * @param changedMethods as in {@link ClassChanges}
+ */
+public record TestChoice(TestReach base, Set<String> classes, Set<String> edited, Set<String> changedMethods) {
+    /**
+     * Chooses for a change of source files. Empty if all tests must be counted.
+     *
+     * @param built all classes of the working tree
+     */
+    public static Optional<TestChoice> of(TestReach base, List<CompiledClass> built) {
+        return ClassChanges.between(base, built)
+                .map(changes ->
+                        new TestChoice(base, classes(base, changes, built), changes.testClasses(), changes.methods()))
+                .filter(choice -> !choice.skipped().isEmpty());
+    }
+
+    private static Set<String> classes(TestReach base, ClassChanges changes, List<CompiledClass> built) {
+        List<TestClass> direct = base.running(changes.methods()::contains);
+        Set<String> sharing = direct.isEmpty()
+                ? Set.of()
+                : new SharedState(built).sharingWith(changes.methods(), base.methodsOf(direct));
+        List<TestClass> chosen = new ArrayList<>(direct);
+        chosen.addAll(base.running(sharing::contains));
+        base.classes().stream().filter(type -> !type.complete()).forEach(chosen::add);
+        chosen.addAll(cheapestOfOtherModules(base, chosen));
+
+        Set<String> names = new TreeSet<>(changes.testClasses());
+        chosen.forEach(type -> names.add(type.name()));
+        base.running(method -> changes.testClasses().contains(CompiledClass.topLevel(method.split("#", 2)[0])))
+                .forEach(type -> names.add(type.name()));
+        for (CompiledClass type : built) {
+            if (type.ofTests() && !Collections.disjoint(type.file().classesNamed(), changes.testClasses())) {
+                names.add(CompiledClass.topLevel(type.name()));
+            }
+        }
+        return names;
+    }
+
+    /** Only a run shows whether a module still has the JVM and the libraries that its cached counts are valid for. */
+    private static Collection<TestClass> cheapestOfOtherModules(TestReach base, List<TestClass> chosen) {
+        Map<String, TestClass> cheapest = new HashMap<>();
+        for (TestClass type : base.classes()) {
+            if (type.complete()) {
+                cheapest.merge(
+                        type.module(), type, BinaryOperator.minBy(Comparator.comparingLong(TestClass::instructions)));
+            }
+        }
+        chosen.stream().filter(TestClass::complete).forEach(type -> cheapest.remove(type.module()));
+        return cheapest.values();
+    }
+
+    /** The base's test classes that need not run. */
+    public List<TestClass> skipped() {
+        return base.classes().stream()
+                .filter(type -> !classes.contains(type.name()))
+                .toList();
+    }
+
+    /** Whether a row has run a changed method. */
+    public boolean runsChange(TestCost row) {
+        return SuiteCost.methodCosts(List.of(row)).keySet().stream()
+                .anyMatch(method -> changedMethods.contains(TestReach.nameOf(method)));
+    }
+}

@@ -1,0 +1,135 @@
+package dev.postage.report.compare.selection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.code.classes.CompiledClass;
+import dev.postage.report.compare.selection.TestReach.TestClass;
+import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.sample.Sources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which test classes an edit reaches. Each edit replaces one text in the sources. */
+final class TestChoiceTest {
+    private static final String MAIN = """
+            import java.util.*;
+            class Codes {
+                static final int MOST = 10;
+                static final List<String> KNOWN = known();
+                static List<String> known() { return List.of("tea"); }
+                static int count(String text) { return text.length(); }
+                static int sum(int a, int b) { return a + b; }
+                static Runnable later() { return () -> sum(1, 2); }
+                /*CODES*/
+            }
+            class Index {
+                static Collection<String> cached;
+                static Collection<String> get() { return cached == null ? cached = build() : cached; }
+                static Collection<String> build() { return new HashSet<>(); }
+            }
+            class Shape { int area() { return 1; } }
+            class Square extends Shape { /*SQUARE*/ }
+            /*MAIN*/
+            """;
+
+    private static final String TESTS = """
+            class CountTest { void runs() { Codes.count("a"); } }
+            class SumTest { void runs() { Helper.help(); } }
+            class FillsTest { void runs() { Index.get(); } }
+            class UsesTest { void runs() { Index.get().contains("b"); } }
+            class SquareTest { void runs() { new Square().area(); } }
+            class CheapTest { void runs() {} }
+            class Helper { static void help() { Codes.later().run(); } }
+            /*TESTS*/
+            """;
+
+    /** What each test class ran; the last is the cheapest. */
+    private static final List<String> RAN = List.of(
+            "CountTest#runs Codes#count",
+            "SumTest#runs Helper#help Codes#later Codes#lambda$later$N Codes#sum",
+            "FillsTest#runs Index#get Index#build",
+            "UsesTest#runs Index#get",
+            "SquareTest#runs Square#<init> Shape#<init> Shape#area",
+            "CheapTest#runs");
+
+    private static Path folder;
+    private static TestReach base;
+
+    @BeforeAll
+    static void countTheBase(@TempDir Path scratch) throws IOException {
+        folder = scratch;
+        List<String> methods = RAN.stream()
+                .flatMap(ran -> Stream.of(ran.split(" ")))
+                .distinct()
+                .toList();
+        List<TestClass> classes = new ArrayList<>();
+        for (String ran : RAN) {
+            List<Integer> positions =
+                    Stream.of(ran.split(" ")).map(methods::indexOf).toList();
+            classes.add(new TestClass("", ran.substring(0, ran.indexOf('#')), 100 - classes.size(), positions, true));
+        }
+        base = new TestReach(classes, methods, Set.of("Codes#<clinit>", "Codes#known"), ClassOutline.of(build("", "")));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a method                 | text.length()  | text.length() + 1                       | CountTest
+            a lambda                 | sum(1, 2)      | sum(1, 3)                               | SumTest
+            a modifier               | static int sum | static synchronized int sum             | SumTest
+            a comment                | /*CODES*/      | /* moves nothing */                     | CheapTest
+            a method that is unused  | /*CODES*/      | int twice() { return 2; }               | CheapTest
+            a class that is unused   | /*MAIN*/       | class Other {}                          | CheapTest
+            an override              | /*SQUARE*/     | int area() { return 4; }                | SquareTest
+            a method of Object       | /*SQUARE*/     | public int hashCode() { return 4; }     | SquareTest
+            what fills a cache       | new HashSet    | new ArrayList                           | FillsTest UsesTest
+            a test                   | count("a")     | count("b")                              | CheapTest CountTest
+            a new test               | /*TESTS*/      | class NewTest { void runs() {} }        | CheapTest NewTest
+            a constant               | MOST = 10      | MOST = 20                               | all
+            an initialiser           | = known()      | = List.copyOf(known())                  | all
+            one-time work            | "tea"          | "tea", "jam"                            | all
+            a field                  | /*SQUARE*/     | int side;                               | all
+            an annotation            | static int sum | @Deprecated static int sum              | all
+            an annotated class       | /*MAIN*/       | @Deprecated class Other {}              | all
+            a helper of the tests    | later().run()  | later()                                 | all
+            """)
+    void reaches(String edit, String old, String replacement, String expected) throws IOException {
+        Optional<TestChoice> choice = TestChoice.of(base, build(old, replacement));
+
+        assertThat(choice.map(found -> String.join(" ", found.classes())).orElse("all"))
+                .as(edit)
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void aClassWithAFailedTestAlwaysRuns() throws IOException {
+        TestReach failed = base.updatedBy(Map.of(), build("", ""), Set.of("BrokenTest"));
+
+        assertThat(TestChoice.of(failed, build("a + b", "b + a")).orElseThrow().classes())
+                .containsExactly("BrokenTest", "SumTest");
+    }
+
+    private static List<CompiledClass> build(String old, String replacement) throws IOException {
+        Path classes = Sources.compile(
+                Files.createTempDirectory(folder, "build").resolve("classes"),
+                ".",
+                Map.of("Main", MAIN.replace(old, replacement), "Tests", TESTS.replace(old, replacement)));
+        List<CompiledClass> built = new ArrayList<>();
+        for (Path file : FileTree.files(classes, "*.class")) {
+            boolean ofTests = file.getFileName().toString().matches("(\\w+Test|Helper)\\.class");
+            built.add(CompiledClass.of(Files.readAllBytes(file), ofTests).orElseThrow());
+        }
+        return built;
+    }
+}
