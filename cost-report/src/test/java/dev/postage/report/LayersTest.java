@@ -1,5 +1,6 @@
 package dev.postage.report;
 
+import dev.postage.timing.ContactGuard;
 import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
@@ -234,15 +235,16 @@ final class LayersTest {
                 .check(MAIN);
     }
 
-    // A timed JVM gets only one of these class files.
+    // A timed JVM gets only these class files.
     @Test
     void theProbesNeedOnlyTheJdk() {
         classes()
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage("java..", "com.sun.management")
                         .or(equivalentTo(UsageProbe.class))
-                        .or(equivalentTo(CompiledProbe.class)))
-                .check(new ClassFileImporter().importClasses(UsageProbe.class, CompiledProbe.class));
+                        .or(equivalentTo(CompiledProbe.class))
+                        .or(equivalentTo(ContactGuard.class)))
+                .check(new ClassFileImporter().importClasses(UsageProbe.class, CompiledProbe.class, ContactGuard.class));
     }
 
     // The extensions run in the user's build, and ask for its JDK.

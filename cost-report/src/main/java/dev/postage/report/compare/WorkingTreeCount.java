@@ -94,6 +94,7 @@ record WorkingTreeCount(TestComparison tests, Checkout checkout, TestComparison.
             return Optional.empty();
         }
         checkout.limitToClasses(choice.get().classes());
+        checkout.adoptClasses(branch.now());
         CountedSuites counted;
         try {
             counted = tests.countInCopy("to count what your change reaches");

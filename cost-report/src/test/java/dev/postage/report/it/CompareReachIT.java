@@ -25,10 +25,10 @@ final class CompareReachIT {
     @ValueSource(booleans = {true, false})
     void theOwnBuildHasNoAgentAndTheOtherRowsAreCarriedForward(boolean maven) throws Exception {
         commitHeavySuite(maven);
-        shop.compareIn("", "--in-place", "HEAD").ends(0);
+        shop.compareIn("", "--in-place").ends(0);
 
         allocating("Till", ShopProject.FEW + 1);
-        CommandLineRun small = shop.compareIn("", "--in-place", "HEAD").ends(0);
+        CommandLineRun small = shop.compareIn("", "--in-place").ends(0);
 
         assertThat(small.out()).contains("1 test: 1 notice", "1 checked");
         assertThat(shop.detailsIn("")).contains(SKIPS + " 2 test classes");
@@ -36,13 +36,13 @@ final class CompareReachIT {
 
         shop.commit();
         allocating("Drawer", ShopProject.FEW + 1);
-        assertThat(shop.compareIn("", "--in-place", "HEAD").ends(0).out())
+        assertThat(shop.compareIn("", "--in-place").ends(0).out())
                 .as("a row from the first commit")
                 .containsPattern("Drawer.add.* 86 -> 94");
 
         allocating("Drawer", ShopProject.FEW);
         allocating("Till", ShopProject.MANY);
-        assertThat(shop.compareIn("", "--in-place", "HEAD").ends(3).out())
+        assertThat(shop.compareIn("", "--in-place").ends(3).out())
                 .as("a row from the second")
                 .containsPattern("Till.add.* 94 -> ");
         assertThat(heavyRuns().subList(2, 4)).containsExactly("plain", "plain");
@@ -59,7 +59,7 @@ final class CompareReachIT {
         shop.write("src/main/java/shop/Hashes.java", """
                 package shop;
                 public class Hashes {
-                    public static int sum() { int sum = 0; for (int i = 0; i < 1_200_000_000; i++) sum += i; return sum; }
+                    public static int sum() { int sum = 0; for (int i = 0; i < 1_500_000_000; i++) sum += i; return sum; }
                 }
                 """);
         shop.write("src/test/java/shop/HeavyTest.java", """

@@ -55,6 +55,7 @@ public final class Build {
     private List<Path> differences = List.of();
     private Optional<WorkingTree> tree = Optional.empty();
     private boolean lacksModule;
+    private boolean precompiled;
     private Duration longestRun = Duration.ZERO;
     private Optional<Duration> mixedTimeLimit = Optional.empty();
 
@@ -111,6 +112,16 @@ public final class Build {
     /** From now on, a run of all ordinary tests has only these classes; none to lift that. */
     void limitToClasses(Set<String> names) {
         classes = names;
+    }
+
+    /** Gradle decides by itself what is up to date. */
+    boolean canSkipCompiling() {
+        return MavenTool.builds(tree.orElseThrow().root().resolve(prefix));
+    }
+
+    /** The next run finds its classes in the checkout. Any retry begins without them. */
+    void skipCompilingOnce() {
+        precompiled = true;
     }
 
     /** From now on, runs only a shard's ordinary tests. The map has the earlier simple names of classes. */
@@ -288,6 +299,8 @@ public final class Build {
         boolean all =
                 tests.kind() == TestSelection.Kind.ORDINARY && tests.classes().isEmpty();
         exchange.set("classes", all ? classes : tests.classes());
+        exchange.set("precompiled", precompiled);
+        precompiled = false;
         exchange.set("excluded", tests.excluded());
         exchange.set("changed", changed);
         exchange.set("shard", tests.kind() == TestSelection.Kind.ORDINARY ? shard : List.of());

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code tests}, {@code modules}, {@code classes}, {@code excluded}: the {@link TestSelection}
  *   <li>{@code only}: in place of {@code modules}, if everything has yet to be built
+ *   <li>{@code precompiled}: set if a first build already has the classes of the user's own build
  *   <li>{@code shard}: its number and the total. The CRC-32 of an outermost class's simple name picks its shard
  *   <li>{@code renamed}: simple names of classes, each with the earlier name that picks its shard instead
  *   <li>{@code changed}: the folders of the modules that have changed; empty if any may be affected

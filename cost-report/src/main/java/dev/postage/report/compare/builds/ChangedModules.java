@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 public final class ChangedModules {
     private static final Pattern SOURCE = Pattern.compile("(?:(.*?)/)??src/(.*)", Pattern.DOTALL);
 
-    // these two match what follows a module's src
+    // these three match what follows a module's src
+    private static final Pattern SITE = Pattern.compile("(site|changes)/.*");
     private static final Pattern CODE = Pattern.compile("[^/]+/(?!resources/).*\\.(java|kt|groovy|scala)");
     private static final Pattern MAIN_RESOURCE = Pattern.compile("(?!" + CODE + "$)(main|\\w+Main)/.*", Pattern.DOTALL);
 
@@ -52,7 +53,7 @@ public final class ChangedModules {
         return files.stream().allMatch(file -> {
             Matcher source = SOURCE.matcher(file);
             return source.matches()
-                    ? CODE.matcher(source.group(2)).matches()
+                    ? CODE.matcher(source.group(2)).matches() || SITE.matcher(source.group(2)).matches()
                     : PROSE.matcher(file).matches();
         });
     }

@@ -1,5 +1,7 @@
 package dev.postage.report.compare.builds;
 
+import java.nio.file.StandardCopyOption;
+import java.nio.file.Files;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.code.loops.DataMappings;
 import dev.postage.report.compare.git.Commit;
@@ -118,6 +120,29 @@ public final class Checkout implements Builds {
     /** From now on, only the checkout shows what a commit has. */
     public void leavePlace() {
         inPlace.clear();
+    }
+
+    /** Spares the first build of a commit the compilation, if the user's own build has just done that. */
+    public void adoptClasses(Commit commit) throws LaunchException, IOException, InterruptedException {
+        if (!inPlace.containsKey(commit) || builds.containsKey(commit) || !build.canSkipCompiling()) {
+            return;
+        }
+        List<Path> classFolders = inPlace.get(commit).modules().stream()
+                .flatMap(module -> module.folders().layout().classFolders().stream())
+                .filter(Files::isDirectory)
+                .toList();
+        if (!classFolders.stream().allMatch(folder -> folder.startsWith(repository.root()))) {
+            return;
+        }
+        switchTo(commit);
+        for (Path folder : classFolders) {
+            for (Path file : FileTree.files(folder, "*")) {
+                Path copy = root.resolve(repository.root().relativize(file));
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        build.skipCompilingOnce();
     }
 
     /** The top folder in which a built commit was first counted. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 record ClassChanges(Set<String> methods, Set<String> testClasses) {
     /** The methods of {@code Object}, and those that libraries and the JDK find by their names. */
     private static final Pattern DISCOVERED = Pattern.compile(
-            "(get|is|set|read|write)[A-Z].*|equals|hashCode|toString|clone|finalize|valueOf|of|from[A-Z]\\w*");
+            "((get|is|set|read|write|from)[A-Z]\\w*|equals|hashCode|toString|clone|finalize|valueOf|of)\\(.*");
 
     /** Empty if any change can act without running in a test, or can hide among work that belongs to no test. */
     static Optional<ClassChanges> between(TestReach base, List<CompiledClass> built) {
@@ -50,10 +50,11 @@ record ClassChanges(Set<String> methods, Set<String> testClasses) {
                 methods.addAll(changedMethods(name, before, after));
                 if (base.code().containsKey(name) && changesDispatch(name, before, after, built)) {
                     // an interface has no constructor that could name the tests with its instances
-                    if (!before.methods().containsKey("<init>")) {
+                    List<String> constructors = before.methods().keySet().stream().filter(method -> method.startsWith("<init>")).toList();
+                    if (constructors.isEmpty()) {
                         return Optional.empty();
                     }
-                    methods.add(name + "#<init>");
+                    constructors.forEach(constructor -> methods.add(name + "#" + constructor));
                     methods.addAll(namesakes(before, after, base));
                 }
             }
@@ -69,7 +70,7 @@ record ClassChanges(Set<String> methods, Set<String> testClasses) {
         }
         return !before.declarations().equals(after.declarations())
                 || !Objects.equals(
-                        before.methods().get("<clinit>"), after.methods().get("<clinit>"));
+                        before.methods().get("<clinit>()V"), after.methods().get("<clinit>()V"));
     }
 
     private static List<String> changedMethods(String className, ClassOutline before, ClassOutline after) {
@@ -98,7 +99,6 @@ record ClassChanges(Set<String> methods, Set<String> testClasses) {
         return ClassOutline.union(before.visible(), after.visible()).stream()
                 .filter(method ->
                         before.visible().contains(method) != after.visible().contains(method))
-                .map(method -> method.substring(0, method.indexOf('(')))
                 .collect(Collectors.toSet());
     }
 

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.selection;
 
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.code.classes.MethodCode;
 import dev.postage.report.files.Sha256;
@@ -20,7 +21,7 @@ import org.objectweb.asm.tree.MethodNode;
  *
  * @param declarations digests of its supertypes, fields, constants and annotations, including those of its methods
  * @param annotated whether a framework may find it by an annotation
- * @param methods the digests of their code, by their stable names
+ * @param methods the digests of their code, by their stable names and descriptors
  * @param visible the name and descriptor of each method that other classes can call or inherit
  */
 public record ClassOutline(
@@ -45,7 +46,8 @@ public record ClassOutline(
         for (MethodCode method : type.methods()) {
             if (!method.key().descriptor().isEmpty()) {
                 String exact = method.exact().map(MethodCode.Exact::digest).orElse("");
-                methods.computeIfAbsent(SourceNames.stable(method.key().name()), _ -> new TreeSet<>())
+                MethodKey key = SourceNames.stable(method.key());
+                methods.computeIfAbsent(key.name() + key.descriptor(), _ -> new TreeSet<>())
                         .add(method.digest() + exact);
             }
         }
@@ -53,7 +55,7 @@ public record ClassOutline(
         Set<String> visible = new TreeSet<>();
         for (MethodNode method : node.methods) {
             if ((method.access & Opcodes.ACC_PRIVATE) == 0 && !method.name.startsWith("<")) {
-                visible.add(SourceNames.stable(method.name + method.desc));
+                visible.add(SourceNames.stable(method.name) + SourceNames.stable(method.desc));
             }
         }
         boolean annotated = type.mentions("RuntimeVisibleAnnotations");

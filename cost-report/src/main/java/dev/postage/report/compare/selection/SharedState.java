@@ -1,5 +1,6 @@
 package dev.postage.report.compare.selection;
 
+import java.util.stream.Stream;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.compare.extension.shared.Reachable;
 import dev.postage.report.runs.MethodKey;
@@ -22,8 +23,7 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Finds the static fields through which one test can leave the result of a changed method to another, as in a cache
- * that is filled on first use. Methods go by their {@linkplain TestReach#nameOf names}, and fields by their own name
- * and type, since an instruction may name a subclass as the owner.
+ * that is filled on first use. Methods go by their {@linkplain TestReach#nameOf names}, and fields by their owner and name.
  */
 final class SharedState {
     /** The types that cannot hold what a method has built. */
@@ -43,7 +43,7 @@ final class SharedState {
         for (ClassNode type : classes.values()) {
             for (FieldNode field : type.fields) {
                 if (has(field, Opcodes.ACC_STATIC) && canChange(field, new HashSet<>())) {
-                    shared.add(field.name + field.desc);
+                    shared.add(type.name + "." + field.name);
                 }
             }
         }
@@ -77,37 +77,46 @@ final class SharedState {
     }
 
     private void read(ClassNode type, MethodNode method, Set<String> shared) {
-        String name = nameOf(type.name, method.name);
+        String name = nameOf(type.name, method.name, method.desc);
         for (AbstractInsnNode instruction : method.instructions) {
             switch (instruction) {
-                case MethodInsnNode call -> addCall(name, nameOf(call.owner, call.name));
+                case MethodInsnNode call -> addCall(name, nameOf(call.owner, call.name, call.desc));
                 case InvokeDynamicInsnNode call -> {
                     for (Object argument : call.bsmArgs) {
                         if (argument instanceof Handle target) {
-                            addCall(name, nameOf(target.getOwner(), target.getName()));
+                            addCall(name, nameOf(target.getOwner(), target.getName(), target.getDesc()));
                         }
                     }
                 }
-                case FieldInsnNode field
-                when shared.contains(field.name + field.desc) ->
-                    fieldsByMethod.computeIfAbsent(name, _ -> new HashSet<>()).add(field.name + field.desc);
+                case FieldInsnNode field -> ownersOf(field.owner).stream()
+                        .map(owner -> owner + "." + field.name)
+                        .filter(shared::contains)
+                        .forEach(fieldsByMethod.computeIfAbsent(name, _ -> new HashSet<>())::add);
                 default -> {}
             }
         }
     }
 
-    private static String nameOf(String owner, String method) {
-        return TestReach.nameOf(new MethodKey(owner.replace('/', '.'), method, ""));
+    /** An instruction may name a class that only inherits the field. */
+    private Set<String> ownersOf(String named) {
+        return Reachable.from(List.of(named), name -> {
+            ClassNode type = classes.get("L" + name + ";");
+            return type == null ? List.of() : Stream.concat(Stream.of(type.superName), type.interfaces.stream()).toList();
+        });
+    }
+
+    private static String nameOf(String owner, String method, String descriptor) {
+        return TestReach.nameOf(new MethodKey(owner.replace('/', '.'), method, descriptor));
     }
 
     private void addCall(String caller, String callee) {
         callers.computeIfAbsent(asCalled(callee), _ -> new HashSet<>()).add(caller);
     }
 
-    /** A call may lead to any method of that name, except for a constructor or a lambda. */
+    /** A call may lead to any method of that name and descriptor, except for a constructor or a lambda. */
     private static String asCalled(String method) {
         String name = method.substring(method.indexOf('#') + 1);
-        return name.equals("<init>") || name.startsWith("lambda$") ? method : name;
+        return name.startsWith("<init>") || name.startsWith("lambda$") ? method : name;
     }
 
     /**

@@ -43,9 +43,10 @@ public record TestReach(
      */
     public record TestClass(String module, String name, long instructions, List<Integer> methods, boolean complete) {}
 
-    /** Overloads share a name. */
+    /** The stable name of a method, as in {@code shop.Till#add(I)V}. */
     public static String nameOf(MethodKey method) {
-        return SourceNames.stable(method.className()) + "#" + SourceNames.stable(method.name());
+        MethodKey stable = SourceNames.stable(method);
+        return stable.className() + "#" + stable.name() + stable.descriptor();
     }
 
     /**
@@ -96,6 +97,7 @@ public record TestReach(
                     module, name, instructionsOf(own), positions(own, table), !incomplete.contains(name))));
             allOutside.addAll(ranOutside(suite));
         });
+        allOutside.removeIf(method -> !outlines.containsKey(method.substring(0, method.indexOf('#'))));
         for (String name : incomplete) {
             if (all.stream().noneMatch(type -> type.name().equals(name))) {
                 all.add(new TestClass("", name, 0, List.of(), /* complete= */ false));

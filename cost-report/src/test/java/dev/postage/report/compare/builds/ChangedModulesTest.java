@@ -70,6 +70,7 @@ final class ChangedModulesTest {
         "core/src/main/java/A.java, true",
         "src/test/kotlin/ATest.kt, true",
         "docs/guide.md, true",
+        "src/changes/changes.xml, true",
         "src/test/resources/A.java, false",
         "src/main/resources/help.md, false",
         "build.gradle.kts, false"

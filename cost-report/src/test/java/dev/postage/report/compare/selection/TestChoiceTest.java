@@ -57,12 +57,12 @@ final class TestChoiceTest {
 
     /** What each test class ran; the last is the cheapest. */
     private static final List<String> RAN = List.of(
-            "CountTest#runs Codes#count",
-            "SumTest#runs Helper#help Codes#later Codes#lambda$later$N Codes#sum",
-            "FillsTest#runs Index#get Index#build",
-            "UsesTest#runs Index#get",
-            "SquareTest#runs Square#<init> Shape#<init> Shape#area",
-            "CheapTest#runs");
+            "CountTest#runs()V Codes#count(Ljava/lang/String;)I",
+            "SumTest#runs()V Helper#help()V Codes#later()Ljava/lang/Runnable; Codes#lambda$later$N()V Codes#sum(II)I",
+            "FillsTest#runs()V Index#get()Ljava/util/Collection; Index#build()Ljava/util/Collection;",
+            "UsesTest#runs()V Index#get()Ljava/util/Collection;",
+            "SquareTest#runs()V Square#<init>()V Shape#<init>()V Shape#area()I",
+            "CheapTest#runs()V");
 
     private static Path folder;
     private static TestReach base;
@@ -80,7 +80,7 @@ final class TestChoiceTest {
                     Stream.of(ran.split(" ")).map(methods::indexOf).toList();
             classes.add(new TestClass("", ran.substring(0, ran.indexOf('#')), 100 - classes.size(), positions, true));
         }
-        base = new TestReach(classes, methods, Set.of("Codes#<clinit>", "Codes#known"), ClassOutline.of(build("", "")));
+        base = new TestReach(classes, methods, Set.of("Codes#<clinit>()V", "Codes#known()Ljava/util/List;"), ClassOutline.of(build("", "")));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -90,6 +90,7 @@ final class TestChoiceTest {
             a modifier               | static int sum | static synchronized int sum             | SumTest
             a comment                | /*CODES*/      | /* moves nothing */                     | CheapTest
             a method that is unused  | /*CODES*/      | int twice() { return 2; }               | CheapTest
+            an unused overload       | /*CODES*/      | static int sum(int a) { return a; }     | CheapTest
             a class that is unused   | /*MAIN*/       | class Other {}                          | CheapTest
             an override              | /*SQUARE*/     | int area() { return 4; }                | SquareTest
             a method of Object       | /*SQUARE*/     | public int hashCode() { return 4; }     | SquareTest
