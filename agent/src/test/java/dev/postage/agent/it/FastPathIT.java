@@ -1,5 +1,7 @@
 package dev.postage.agent.it;
 
+import org.junit.jupiter.api.Test;
+import dev.postage.agent.counts.PointCounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CodeCounts;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares the meter's fast path with the plain one, and with that of a long test, which has no meter. */
+/** Compares the meter's fast path with the plain one. */
 @Tag("ci")
 class FastPathIT {
     /** By the arguments of {@link #run}, so that tests share their JVMs. */
@@ -50,6 +52,22 @@ class FastPathIT {
         assertThat(fast.get("scans get(I)I")).returns(50_000L, InclusiveCost::instructions);
         assertThat(fast.get("overflows triangle(I)J").instructions()).isGreaterThan(Integer.MAX_VALUE);
         assertThat(fast.get("fails get(I)I").events()).containsEntry(InclusiveCost.THROWN, 1_111L);
+    }
+
+    @Test
+    void aLoopOfTheTestIsScaffoldingAlthoughItStaysOnTheCountersOfTheMainCode() throws IOException {
+        RawCounts counts = run("on", "on");
+        int row = counts.points().stream().map(test -> test.method().name()).toList().indexOf("loopsAndAllocates");
+        CodeCounts code = counts.code().orElseThrow();
+        PointCounts.Cost all = counts.points().get(row).first();
+        PointCounts.Cost oneTime = code.points().get(row).firstOneTime();
+        PointCounts.Cost scaffolding = code.production().orElseThrow().points().get(row).first();
+
+        assertThat(all.instructions() - oneTime.instructions() - scaffolding.instructions())
+                .as("10,000 calls of a method with two instructions")
+                .isEqualTo(20_000);
+        assertThat(scaffolding.blocks()).isEqualTo(100);
+        assertThat(all.blocks() - oneTime.blocks()).isEqualTo(100);
     }
 
     private static Map<String, InclusiveCost> costs(String methods, String fastPath) throws IOException {

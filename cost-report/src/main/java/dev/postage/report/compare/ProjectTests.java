@@ -1,5 +1,6 @@
 package dev.postage.report.compare;
 
+import dev.postage.report.compare.builds.FailureQuotes;
 import dev.postage.report.code.classpath.Project;
 import dev.postage.report.compare.builds.Build;
 import dev.postage.report.compare.builds.BuildResult;
@@ -92,6 +93,7 @@ public record ProjectTests(
                 TestSelection.ordinary(List.of(), Set.of(), Optional.of(agent)),
                 "running the tests",
                 () -> ProjectCopy.of(directory.toRealPath(), top, included, folder, cleanup, _ -> {}));
+        new FailureQuotes(steps).show("the copy", result, /* withTests= */ true);
         steps.step("reading the counts");
         return read(result, root);
     }

@@ -110,7 +110,9 @@ final class CompareGradleIT {
 
     @Test
     void runsTheBenchmarksOfAnySourceSetOnTheNewerToolchain() {
-        assertThat(found.run().err()).doesNotContain("  | ");
+        assertThat(found.run().err().lines().filter(line -> line.startsWith("  | ")))
+                .as("only the retried test is quoted")
+                .containsOnly("  | java.lang.AssertionError");
         assertThat(found.sentences())
                 .contains("11 objects instead of 10", "Till.add(Till.java:4) allocates int[]", "Both ran on Java 21");
     }

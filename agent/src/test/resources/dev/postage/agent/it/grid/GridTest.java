@@ -7,6 +7,7 @@ public class GridTest {
         GridTest test = new GridTest();
         test.scans();
         test.callsLeavesItself();
+        test.loopsAndAllocates();
         test.fails();
         test.reenters();
         test.initialises();
@@ -30,6 +31,16 @@ public class GridTest {
                 grid.get(grid.width() - i % 2);
             } catch (ArrayIndexOutOfBoundsException e) {
                 grid.width();
+            }
+        }
+    }
+
+    @Case
+    void loopsAndAllocates() {
+        for (int i = 0; i < Grid.TIMES; i++) {
+            int width = grid.width();
+            if (i % 100 == 0) {
+                int[] unused = new int[width];
             }
         }
     }

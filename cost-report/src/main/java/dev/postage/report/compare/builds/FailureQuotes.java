@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Shows in the terminal what failed modules and tests have said, which reports leave out. Not thread-safe. */
-final class FailureQuotes {
+public final class FailureQuotes {
     /** For each run. Many failures must not bury the report. */
     private static final int MAX_QUOTES = 10;
 
@@ -17,7 +17,7 @@ final class FailureQuotes {
     private final Set<List<String>> shown = new HashSet<>();
     private int left;
 
-    FailureQuotes(Steps steps) {
+    public FailureQuotes(Steps steps) {
         this.steps = steps;
     }
 
@@ -26,7 +26,7 @@ final class FailureQuotes {
      *
      * @param withTests false if tests are expected to fail, as those of one commit do on the code of another
      */
-    void show(String commit, BuildResult result, boolean withTests) {
+    public void show(String commit, BuildResult result, boolean withTests) {
         left = MAX_QUOTES;
         result.failures()
                 .forEach((module, failure) -> quote(

@@ -48,6 +48,9 @@ record ClassChanges(Set<String> methods, Set<String> testClasses) {
                 return Optional.empty();
             } else {
                 methods.addAll(changedMethods(name, before, after));
+                if (base.code().containsKey(name)) {
+                    methods.addAll(namesakes(before, after, base));
+                }
                 if (base.code().containsKey(name) && changesDispatch(name, before, after, built)) {
                     // an interface has no constructor that could name the tests with its instances
                     List<String> constructors = before.methods().keySet().stream().filter(method -> method.startsWith("<init>")).toList();
@@ -55,7 +58,6 @@ record ClassChanges(Set<String> methods, Set<String> testClasses) {
                         return Optional.empty();
                     }
                     constructors.forEach(constructor -> methods.add(name + "#" + constructor));
-                    methods.addAll(namesakes(before, after, base));
                 }
             }
         }
@@ -81,7 +83,7 @@ record ClassChanges(Set<String> methods, Set<String> testClasses) {
                 .toList();
     }
 
-    /** Whether an unchanged call may now lead to another method, because one was added or removed. */
+    /** Whether a method was added or removed that may take the place of one from a library or the JDK. */
     private static boolean changesDispatch(
             String className, ClassOutline before, ClassOutline after, List<CompiledClass> built) {
         Set<String> names = addedOrRemoved(before, after);
@@ -92,7 +94,8 @@ record ClassChanges(Set<String> methods, Set<String> testClasses) {
                 .filter(type -> SourceNames.stable(type.name()).equals(className))
                 .flatMap(CompiledClass::parents)
                 .anyMatch(parent -> !parent.equals("java.lang.Object"));
-        return inherits || names.stream().anyMatch(DISCOVERED.asMatchPredicate());
+        boolean extended = built.stream().flatMap(CompiledClass::parents).anyMatch(className::equals);
+        return inherits || extended || names.stream().anyMatch(DISCOVERED.asMatchPredicate());
     }
 
     private static Set<String> addedOrRemoved(ClassOutline before, ClassOutline after) {

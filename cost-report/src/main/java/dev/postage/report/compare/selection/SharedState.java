@@ -29,11 +29,14 @@ final class SharedState {
     /** The types that cannot hold what a method has built. */
     private static final Pattern VALUE = Pattern.compile("\\[*[A-Z]|L.*Logger;|Ljava/(math|time|text|nio/charset)/.*"
             + "|Ljava/lang/(String|Class|Integer|Long|Double|Boolean|Character);"
-            + "|Ljava/util/(Locale|Comparator|(regex|function)/.*);");
+            + "|Ljava/util/(Locale|Comparator|regex/.*);");
 
     private final Map<String, ClassNode> classes = new HashMap<>();
     private final Map<String, Set<String>> callers = new HashMap<>();
     private final Map<String, Set<String>> fieldsByMethod = new HashMap<>();
+
+    /** The methods that assign a static field, as a setter does. */
+    private final Set<String> writers = new HashSet<>();
 
     SharedState(List<CompiledClass> built) {
         for (CompiledClass type : built) {
@@ -79,6 +82,9 @@ final class SharedState {
     private void read(ClassNode type, MethodNode method, Set<String> shared) {
         String name = nameOf(type.name, method.name, method.desc);
         for (AbstractInsnNode instruction : method.instructions) {
+            if (instruction.getOpcode() == Opcodes.PUTSTATIC) {
+                writers.add(name);
+            }
             switch (instruction) {
                 case MethodInsnNode call -> addCall(name, nameOf(call.owner, call.name, call.desc));
                 case InvokeDynamicInsnNode call -> {
@@ -120,7 +126,7 @@ final class SharedState {
     }
 
     /**
-     * The methods that use a static field which a changed method, or any of its callers, uses too.
+     * The methods that use a static field which a changed method, or any of its callers, uses too, or that their tests assign.
      *
      * @param ran the methods that have run in the same tests as the changed ones; no other can have been a caller
      */
@@ -131,7 +137,7 @@ final class SharedState {
                         .filter(ran::contains)
                         .toList());
         Set<String> fields = new HashSet<>();
-        onStack.forEach(method -> fields.addAll(fieldsByMethod.getOrDefault(method, Set.of())));
+        Stream.concat(onStack.stream(), ran.stream().filter(writers::contains)).forEach(method -> fields.addAll(fieldsByMethod.getOrDefault(method, Set.of())));
         Set<String> users = new HashSet<>(fieldsByMethod.keySet());
         users.removeIf(method -> Collections.disjoint(fieldsByMethod.get(method), fields));
         return users;

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.selection;
 
+import java.util.HashSet;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.compare.selection.TestReach.TestClass;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -20,10 +21,10 @@ import java.util.function.BinaryOperator;
  * The test classes that a comparison counts. All names of classes are those of top-level ones.
  *
  * @param base what the choice was made from
- * @param edited those of the classes that are new, edited or gone
- * @param changedMethods as in {@link ClassChanges}
+ * @param edited the classes that are new, edited or gone
+ * @param reached those, and all that the change may affect
  */
-public record TestChoice(TestReach base, Set<String> classes, Set<String> edited, Set<String> changedMethods) {
+public record TestChoice(TestReach base, Set<String> edited, Set<String> reached) {
     /**
      * Chooses for a change of source files. Empty if all tests must be counted.
      *
@@ -32,11 +33,11 @@ public record TestChoice(TestReach base, Set<String> classes, Set<String> edited
     public static Optional<TestChoice> of(TestReach base, List<CompiledClass> built) {
         return ClassChanges.between(base, built)
                 .map(changes ->
-                        new TestChoice(base, classes(base, changes, built), changes.testClasses(), changes.methods()))
+                        new TestChoice(base, changes.testClasses(), reached(base, changes, built)))
                 .filter(choice -> !choice.skipped().isEmpty());
     }
 
-    private static Set<String> classes(TestReach base, ClassChanges changes, List<CompiledClass> built) {
+    private static Set<String> reached(TestReach base, ClassChanges changes, List<CompiledClass> built) {
         List<TestClass> direct = base.running(changes.methods()::contains);
         Set<String> sharing = direct.isEmpty()
                 ? Set.of()
@@ -44,7 +45,6 @@ public record TestChoice(TestReach base, Set<String> classes, Set<String> edited
         List<TestClass> chosen = new ArrayList<>(direct);
         chosen.addAll(base.running(sharing::contains));
         base.classes().stream().filter(type -> !type.complete()).forEach(chosen::add);
-        chosen.addAll(cheapestOfOtherModules(base, chosen));
 
         Set<String> names = new TreeSet<>(changes.testClasses());
         chosen.forEach(type -> names.add(type.name()));
@@ -58,29 +58,32 @@ public record TestChoice(TestReach base, Set<String> classes, Set<String> edited
         return names;
     }
 
-    /** Only a run shows whether a module still has the JVM and the libraries that its cached counts are valid for. */
-    private static Collection<TestClass> cheapestOfOtherModules(TestReach base, List<TestClass> chosen) {
+    /**
+     * The classes to run. Only a run shows whether a module still has the JVM and the libraries that its cached counts
+     * are valid for, so one that the change does not reach runs its cheapest class.
+     */
+    public Set<String> classes() {
         Map<String, TestClass> cheapest = new HashMap<>();
+        Set<String> running = new HashSet<>();
         for (TestClass type : base.classes()) {
             if (type.complete()) {
-                cheapest.merge(
-                        type.module(), type, BinaryOperator.minBy(Comparator.comparingLong(TestClass::instructions)));
+                cheapest.merge(type.module(), type, BinaryOperator.minBy(Comparator.comparingLong(TestClass::instructions)));
+            }
+            if (type.complete() && reached.contains(type.name()) && !edited.contains(type.name())) {
+                running.add(type.module());
             }
         }
-        chosen.stream().filter(TestClass::complete).forEach(type -> cheapest.remove(type.module()));
-        return cheapest.values();
+        cheapest.keySet().removeAll(running);
+        Set<String> classes = new TreeSet<>(reached);
+        cheapest.values().forEach(type -> classes.add(type.name()));
+        return classes;
     }
 
     /** The base's test classes that need not run. */
     public List<TestClass> skipped() {
-        return base.classes().stream()
-                .filter(type -> !classes.contains(type.name()))
+        Set<String> classes = classes();
+        return base.classes().stream().filter(type -> !classes.contains(type.name()))
                 .toList();
     }
 
-    /** Whether a row has run a changed method. */
-    public boolean runsChange(TestCost row) {
-        return SuiteCost.methodCosts(List.of(row)).keySet().stream()
-                .anyMatch(method -> changedMethods.contains(TestReach.nameOf(method)));
-    }
 }

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.selection;
 
+import java.util.HashSet;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
@@ -97,13 +98,18 @@ public record TestReach(
                     module, name, instructionsOf(own), positions(own, table), !incomplete.contains(name))));
             allOutside.addAll(ranOutside(suite));
         });
+        // a test that did not run may now do what a deleted or edited one did first, such as filling a cache
+        Set<String> orphans = methodsOf(classes);
+        List<String> names = List.copyOf(table.keySet());
+        all.forEach(type -> type.methods().forEach(position -> orphans.remove(names.get(position))));
+        allOutside.addAll(orphans);
         allOutside.removeIf(method -> !outlines.containsKey(method.substring(0, method.indexOf('#'))));
         for (String name : incomplete) {
             if (all.stream().noneMatch(type -> type.name().equals(name))) {
                 all.add(new TestClass("", name, 0, List.of(), /* complete= */ false));
             }
         }
-        return new TestReach(all, List.copyOf(table.keySet()), allOutside, outlines);
+        return new TestReach(all, names, allOutside, outlines);
     }
 
     private static List<Integer> positions(List<TestCost> rows, Map<String, Integer> table) {
@@ -138,7 +144,6 @@ public record TestReach(
     Set<String> methodsOf(List<TestClass> some) {
         return some.stream()
                 .flatMap(type -> type.methods().stream())
-                .map(methods::get)
-                .collect(Collectors.toSet());
+                .map(methods::get).collect(Collectors.toCollection(HashSet::new));
     }
 }

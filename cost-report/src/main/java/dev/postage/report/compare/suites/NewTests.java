@@ -43,15 +43,12 @@ record NewTests(Map<String, Trial> trials, Optional<SavedMethodCosts> costs) {
         Edits edits = known.comparison().edits();
         Set<MethodKey> untested = new HashSet<>(edits.methods().keySet());
         untested.removeIf(method -> edits.methods().get(method).change().kind() != CodeChange.Kind.CHANGED);
-        untested.removeAll(known.comparison().before().methodCosts().successorsIn(edits));
+        if (known.first().stream().anyMatch(module -> !rowsRunning(untested, module).isEmpty())) {
+            known.comparison().before().methodCosts().methodsByRow(edits, untested).forEach(untested::removeAll);
+        }
         List<OldVersions.Request> asked = new ArrayList<>();
         for (ModuleVerdict module : known.first()) {
-            List<JudgedTest> rows = module.verdict().tests().stream()
-                    .filter(row -> row.isTest()
-                            && (row.runsBefore() == 0 || row.edited())
-                            && !row.cost().isFailing())
-                    .filter(row -> !row.cost().costsOf(untested::contains).isEmpty())
-                    .toList();
+            List<JudgedTest> rows = rowsRunning(untested, module);
             if (!rows.isEmpty() && known.hasOldTests(module)) {
                 asked.add(new OldVersions.Request(module, rows));
             }
@@ -64,6 +61,13 @@ record NewTests(Map<String, Trial> trials, Optional<SavedMethodCosts> costs) {
                 asked.stream().map(OldVersions.Request::module).toList(),
                 asked.stream().map(OldVersions.Request::rows).toList());
         return RunRequest.of(runs, result -> known.with(judge(asked, result, known)));
+    }
+
+    private static List<JudgedTest> rowsRunning(Set<MethodKey> methods, ModuleVerdict module) {
+        return module.verdict().tests().stream()
+                .filter(row -> row.isTest() && (row.runsBefore() == 0 || row.edited()) && !row.cost().isFailing())
+                .filter(row -> !row.cost().costsOf(methods::contains).isEmpty())
+                .toList();
     }
 
     private static Runs runs(String why, List<ModuleVerdict> modules, Collection<List<JudgedTest>> rows) {

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.suites;
 
+import java.util.List;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.code.classes.CompiledClass;
@@ -35,42 +36,48 @@ public record PartialRun(TestChoice choice, SavedSuites base, CountedSuites now)
 
     /** Whether the chosen tests did what they do among all others, so that the rest need not be counted. */
     public boolean stands() {
-        Set<String> known =
-                choice.base().classes().stream().map(TestReach.TestClass::name).collect(Collectors.toSet());
-        Predicate<String> unedited = row -> isIn(choice.classes(), row) && !isIn(choice.edited(), row);
-        boolean hasAllRows = base.baselines().entrySet().stream().allMatch(module -> {
-            SuiteCost suite = now.suites().get(module.getKey());
-            return suite != null
-                    && module.getValue().testNames().values().stream().allMatch(row -> isIn(known, row))
-                    && module.getValue().absentTests(suite).stream().noneMatch(unedited);
-        });
-        return hasAllRows
+        Predicate<String> unedited = row -> isIn(choice.reached(), row) && !isIn(choice.edited(), row);
+        return now.suites().keySet().equals(base.baselines().keySet())
                 && now.troubles().isEmpty()
                 && base.tests().unfinished().containsAll(now.tests().unfinished())
                 && base.tests().missing().containsAll(now.tests().missing())
-                && !anyChangedRow((before, after) -> exceeds(before, after));
+                && hasAllRows(unedited)
+                && !anyHasMoved(unedited, (before, after) -> exceeds(before, after));
+    }
+
+    /** Whether the choice has known all tests of the base, and each of these has run again. */
+    private boolean hasAllRows(Predicate<String> rows) {
+        Set<String> known = choice.base().classes().stream().map(TestReach.TestClass::name).collect(Collectors.toSet());
+        for (Map.Entry<String, SavedSuite> module : base.baselines().entrySet()) {
+            SavedSuite saved = module.getValue();
+            if (!saved.testNames().values().stream().allMatch(row -> isIn(known, row))
+                    || saved.absentTests(now.suites().get(module.getKey())).stream().anyMatch(rows)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether the rows that the change has reached may stand for the same tests in a later comparison. */
     public boolean mayBecomeBase() {
-        return !anyChangedRow((before, after) -> exceeds(after, before));
+        return !anyHasMoved(row -> isIn(choice.reached(), row), (before, after) -> exceeds(after, before));
     }
 
     private static boolean exceeds(long more, long less) {
         return more - less > Math.max(MOVED_INSTRUCTIONS, MOVED_SHARE * less);
     }
 
-    /** @param moved is given the instructions of an unedited row at both commits */
-    private boolean anyChangedRow(BiPredicate<Long, Long> moved) {
+    /** @param moved is given the instructions of a row at both commits, unless it is new */
+    private boolean anyHasMoved(Predicate<String> rows, BiPredicate<Long, Long> moved) {
         for (Map.Entry<String, SavedSuite> module : base.baselines().entrySet()) {
             for (TestCost row : now.suites().get(module.getKey()).tests()) {
-                long before = Stream.of(Phase.COLD, Phase.STEADY)
+                List<SavedSuite.Entry> entries = Stream.of(Phase.COLD, Phase.STEADY)
                         .flatMap(phase -> module.getValue().findAsWritten(row, phase).stream())
-                        .mapToLong(entry -> entry.own().instructions())
-                        .sum();
-                if (moved.test(before, row.ownInAllRuns().instructions())
-                        && !isIn(choice.edited(), BaseCommit.nameOf(row))
-                        && choice.runsChange(row)) {
+                        .toList();
+                long before = entries.stream().mapToLong(entry -> entry.own().instructions()).sum();
+                if (!entries.isEmpty()
+                        && rows.test(BaseCommit.nameOf(row))
+                        && moved.test(before, row.ownInAllRuns().instructions())) {
                     return true;
                 }
             }
@@ -107,15 +114,15 @@ public record PartialRun(TestChoice choice, SavedSuites base, CountedSuites now)
         return skipped;
     }
 
-    /** The counts of all tests of the working tree. A row that the change has not reached keeps those of the base. */
+    /** The counts of all tests of the working tree. A class that the change has not reached keeps those of the base. */
     public SavedSuites carriedForward(DataMappings mappings) {
         Map<String, SuiteCost> renewed = new TreeMap<>(now.suites());
         renewed.replaceAll((_, suite) -> suite.withTests(suite.tests().stream()
-                .filter(row -> isIn(choice.edited(), BaseCommit.nameOf(row)) || choice.runsChange(row))
+                .filter(row -> isIn(choice.reached(), BaseCommit.nameOf(row)))
                 .toList()));
-        Predicate<String> unedited = row -> !isIn(choice.edited(), row);
+        Predicate<String> unreached = row -> !isIn(choice.reached(), row);
         Map<String, SavedSuite> baselines = new TreeMap<>(base.baselines());
-        baselines.replaceAll((module, suite) -> SuiteBaseline.updated(suite, unedited, renewed.get(module)));
+        baselines.replaceAll((module, suite) -> SuiteBaseline.updated(suite, unreached, renewed.get(module)));
         SavedSuites.Classes classes = SavedSuites.Classes.of(now, mappings);
         Set<String> skipped = skippedClasses();
         return new SavedSuites(
@@ -128,7 +135,7 @@ public record PartialRun(TestChoice choice, SavedSuites base, CountedSuites now)
                         .plus(SavedOutcomes.of(now.tests())),
                 new SavedSuites.Classes(
                         classes.main(), classes.tests().with(base.classes().tests()), classes.itemReads()),
-                base.methodCosts().withOnly(unedited).updatedBy(renewed),
+                base.methodCosts().withOnly(unreached).updatedBy(renewed),
                 base.notes());
     }
 

@@ -189,11 +189,6 @@ public record SavedMethodCosts(
                 .toList();
     }
 
-    /** The edited methods whose earlier versions have run, in any test or in the background. */
-    Collection<MethodKey> successorsIn(Edits edits) {
-        return edits.successors(Set.copyOf(methods)).values();
-    }
-
     /**
      * The entries of a row, scaled to this many runs.
      *

@@ -39,8 +39,9 @@ final class TestChoiceTest {
                 static Collection<String> get() { return cached == null ? cached = build() : cached; }
                 static Collection<String> build() { return new HashSet<>(); }
             }
-            class Shape { int area() { return 1; } }
-            class Square extends Shape { /*SQUARE*/ }
+            interface Named { default int letters() { return 1; } }
+            class Shape { int area() { return 1; } /*SHAPE*/ }
+            class Square extends Shape implements Named { /*SQUARE*/ }
             /*MAIN*/
             """;
 
@@ -93,6 +94,7 @@ final class TestChoiceTest {
             an unused overload       | /*CODES*/      | static int sum(int a) { return a; }     | CheapTest
             a class that is unused   | /*MAIN*/       | class Other {}                          | CheapTest
             an override              | /*SQUARE*/     | int area() { return 4; }                | SquareTest
+            a method above a default | /*SHAPE*/      | public int letters() { return 4; }      | SquareTest
             a method of Object       | /*SQUARE*/     | public int hashCode() { return 4; }     | SquareTest
             what fills a cache       | new HashSet    | new ArrayList                           | FillsTest UsesTest
             a test                   | count("a")     | count("b")                              | CheapTest CountTest
@@ -119,6 +121,14 @@ final class TestChoiceTest {
 
         assertThat(TestChoice.of(failed, build("a + b", "b + a")).orElseThrow().classes())
                 .containsExactly("BrokenTest", "SumTest");
+    }
+
+    @Test
+    void aMethodThatHasLostItsTestMayRunInAnyOther() throws IOException {
+        List<CompiledClass> withoutTest = build("", "");
+        withoutTest.removeIf(type -> type.name().equals("FillsTest"));
+
+        assertThat(base.updatedBy(Map.of(), withoutTest, Set.of()).outside()).contains("Index#build()Ljava/util/Collection;");
     }
 
     private static List<CompiledClass> build(String old, String replacement) throws IOException {

@@ -19,13 +19,13 @@ final class TestTaskFilters {
         }
     }
 
-    /** Keeps the tests that a run in a copy is asked for. */
+    /** Keeps the tests that a run in a copy is asked for, with their nested classes. */
     static void keepRequested(Test test) {
         // by file, because a filter on names misses nested classes that a test inherits
         Set<String> files = new HashSet<>();
-        Exchange.setting("classes").forEach(name -> files.add(name.replace('.', '/') + ".class"));
+        Exchange.setting("classes").forEach(name -> files.add(name.replace('.', '/').replaceFirst("\\$.*", "")));
         if (!files.isEmpty()) {
-            test.exclude(file -> !file.isDirectory() && !files.contains(file.getPath()));
+            test.exclude(file -> !file.isDirectory() && !files.contains(file.getPath().replaceFirst("(\\$.*)?\\.class$", "")));
         }
         if (Exchange.isSet("shard")) {
             keepShard(test, /* covered= */ false);
