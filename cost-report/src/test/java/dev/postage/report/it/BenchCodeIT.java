@@ -103,7 +103,7 @@ final class BenchCodeIT {
         assertThat(run.ends(128 + 15).out())
                 .containsPattern("good +[0-9.,]+ +1.0 +32.0 ")
                 .contains(missing)
-                .endsWith("1 fail (error) (stopped)\n");
+                .endsWith("1 fail (error), 1 counted (no limits) (stopped)\n");
         assertThat(run.err()).isEmpty();
         JsonNode part = new ObjectMapper().readTree(Files.readString(folder.resolve("part.json")));
         assertThat(part.at("/scenarios/0/steady/blocks/difference").asLong()).isEqualTo(12);

@@ -23,70 +23,48 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Finds the static fields through which one test can leave the result of a changed method to another, as in a cache
- * that is filled on first use. Methods go by their {@linkplain TestReach#nameOf names}, and fields by their owner and name.
+ * that is filled on first use. Methods go by their {@linkplain TestReach#nameOf names}, and fields by their owner and
+ * name.
  */
 final class SharedState {
-    /** The types that cannot hold what a method has built. */
-    private static final Pattern VALUE = Pattern.compile("\\[*[A-Z]|L.*Logger;|Ljava/(math|time|text|nio/charset)/.*"
-            + "|Ljava/lang/(String|Class|Integer|Long|Double|Boolean|Character);"
-            + "|Ljava/util/(Locale|Comparator|regex/.*);");
+    /** The methods with which maps, collections, references and caches are filled. */
+    private static final Pattern STORES = Pattern.compile("(put|add|offer|push|compute|merge|replace|set|compareAndSet|(get|update)And).*");
 
+    /** These types fill themselves when they are read. */
+    private static final Pattern LAZY = Pattern.compile("L.*(Supplier|Lazy|ThreadLocal|ClassValue|Cache|Initializer);");
+
+    /** By their internal names. */
     private final Map<String, ClassNode> classes = new HashMap<>();
+
     private final Map<String, Set<String>> callers = new HashMap<>();
-    private final Map<String, Set<String>> fieldsByMethod = new HashMap<>();
+    private final Map<String, Set<Field>> staticsByMethod = new HashMap<>();
+    private final Set<Field> assigned = new HashSet<>();
+    private final Set<Field> filled = new HashSet<>();
+    private final Set<String> ran;
 
-    /** The methods that assign a static field, as a setter does. */
-    private final Set<String> writers = new HashSet<>();
+    private record Field(String owner, String name, String descriptor) {}
 
-    SharedState(List<CompiledClass> built) {
+    /** @param ran the methods that have run in the same tests as the changed ones; no other can have stored a result */
+    SharedState(List<CompiledClass> built, Set<String> ran) {
+        this.ran = ran;
         for (CompiledClass type : built) {
-            classes.put("L" + type.name().replace('.', '/') + ";", type.parse());
-        }
-        Set<String> shared = new HashSet<>();
-        for (ClassNode type : classes.values()) {
-            for (FieldNode field : type.fields) {
-                if (has(field, Opcodes.ACC_STATIC) && canChange(field, new HashSet<>())) {
-                    shared.add(type.name + "." + field.name);
-                }
-            }
+            classes.put(type.name().replace('.', '/'), type.parse());
         }
         for (ClassNode type : classes.values()) {
-            type.methods.forEach(method -> read(type, method, shared));
+            type.methods.forEach(method -> read(nameOf(type.name, method.name, method.desc), method));
         }
     }
 
-    private static boolean has(FieldNode field, int access) {
-        return (field.access & access) != 0;
-    }
-
-    private boolean canChange(FieldNode field, Set<String> seen) {
-        if (has(field, Opcodes.ACC_SYNTHETIC) && has(field, Opcodes.ACC_STATIC)) {
-            return false;
-        }
-        return !has(field, Opcodes.ACC_FINAL) || isMutable(field.desc, seen);
-    }
-
-    private boolean isMutable(String descriptor, Set<String> seen) {
-        if (VALUE.matcher(descriptor).matches() || !seen.add(descriptor)) {
-            return false;
-        }
-        ClassNode type = classes.get(descriptor);
-        if (type == null || (type.access & Opcodes.ACC_INTERFACE) != 0) {
-            return true;
-        }
-        return type.fields.stream().anyMatch(field -> !has(field, Opcodes.ACC_STATIC) && canChange(field, seen))
-                || (!type.superName.matches("java/lang/(Object|Enum|Record)")
-                        && isMutable("L" + type.superName + ";", seen));
-    }
-
-    private void read(ClassNode type, MethodNode method, Set<String> shared) {
-        String name = nameOf(type.name, method.name, method.desc);
+    private void read(String name, MethodNode method) {
+        boolean mayStore = ran.contains(name);
+        Set<Field> used = new HashSet<>();
+        boolean stores = false;
         for (AbstractInsnNode instruction : method.instructions) {
-            if (instruction.getOpcode() == Opcodes.PUTSTATIC) {
-                writers.add(name);
-            }
             switch (instruction) {
-                case MethodInsnNode call -> addCall(name, nameOf(call.owner, call.name, call.desc));
+                case MethodInsnNode call -> {
+                    addCall(name, nameOf(call.owner, call.name, call.desc));
+                    stores |= !classes.containsKey(call.owner) && STORES.matcher(call.name).matches();
+                }
                 case InvokeDynamicInsnNode call -> {
                     for (Object argument : call.bsmArgs) {
                         if (argument instanceof Handle target) {
@@ -94,21 +72,45 @@ final class SharedState {
                         }
                     }
                 }
-                case FieldInsnNode field -> ownersOf(field.owner).stream()
-                        .map(owner -> owner + "." + field.name)
-                        .filter(shared::contains)
-                        .forEach(fieldsByMethod.computeIfAbsent(name, _ -> new HashSet<>())::add);
-                default -> {}
+                case FieldInsnNode access -> used.add(use(access, name, mayStore));
+                default -> stores |= instruction.getOpcode() == Opcodes.AASTORE;
             }
+        }
+        if (mayStore && stores && !method.name.equals("<init>")) {
+            used.stream().filter(this::isContainer).forEach(filled::add);
         }
     }
 
+    private Field use(FieldInsnNode access, String method, boolean mayStore) {
+        Field field = new Field(declarer(access), access.name, access.desc);
+        int opcode = access.getOpcode();
+        if ((opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC) && classes.containsKey(field.owner)) {
+            staticsByMethod.computeIfAbsent(method, _ -> new HashSet<>()).add(field);
+        }
+        if (mayStore && (opcode == Opcodes.PUTSTATIC || (opcode == Opcodes.PUTFIELD && !method.contains("#<init>")))) {
+            assigned.add(field);
+        }
+        return field;
+    }
+
     /** An instruction may name a class that only inherits the field. */
-    private Set<String> ownersOf(String named) {
-        return Reachable.from(List.of(named), name -> {
-            ClassNode type = classes.get("L" + name + ";");
-            return type == null ? List.of() : Stream.concat(Stream.of(type.superName), type.interfaces.stream()).toList();
-        });
+    private String declarer(FieldInsnNode access) {
+        for (ClassNode type = classes.get(access.owner); type != null; type = classes.get(type.superName)) {
+            if (type.fields.stream().anyMatch(field -> field.name.equals(access.name))) {
+                return type.name;
+            }
+        }
+        return access.owner;
+    }
+
+    private boolean isContainer(Field field) {
+        String type = field.descriptor;
+        return type.endsWith(";") && !type.startsWith("Ljava/lang/") && classOf(type) == null;
+    }
+
+    /** Null unless it is a class of the project. */
+    private ClassNode classOf(String descriptor) {
+        return descriptor.startsWith("L") ? classes.get(descriptor.substring(1, descriptor.length() - 1)) : null;
     }
 
     private static String nameOf(String owner, String method, String descriptor) {
@@ -116,7 +118,9 @@ final class SharedState {
     }
 
     private void addCall(String caller, String callee) {
-        callers.computeIfAbsent(asCalled(callee), _ -> new HashSet<>()).add(caller);
+        if (ran.contains(caller)) {
+            callers.computeIfAbsent(asCalled(callee), _ -> new HashSet<>()).add(caller);
+        }
     }
 
     /** A call may lead to any method of that name and descriptor, except for a constructor or a lambda. */
@@ -126,20 +130,34 @@ final class SharedState {
     }
 
     /**
-     * The methods that use a static field which a changed method, or any of its callers, uses too, or that their tests assign.
-     *
-     * @param ran the methods that have run in the same tests as the changed ones; no other can have been a caller
+     * The methods that use a static field which those tests assign, or whose contents they change while a changed
+     * method or one of its callers uses it.
      */
-    Set<String> sharingWith(Set<String> changed, Set<String> ran) {
-        Set<String> onStack = Reachable.from(
-                changed,
-                method -> callers.getOrDefault(asCalled(method), Set.of()).stream()
-                        .filter(ran::contains)
-                        .toList());
-        Set<String> fields = new HashSet<>();
-        Stream.concat(onStack.stream(), ran.stream().filter(writers::contains)).forEach(method -> fields.addAll(fieldsByMethod.getOrDefault(method, Set.of())));
-        Set<String> users = new HashSet<>(fieldsByMethod.keySet());
-        users.removeIf(method -> Collections.disjoint(fieldsByMethod.get(method), fields));
+    Set<String> sharingWith(Set<String> changed) {
+        Set<Field> shared = new HashSet<>(assigned);
+        for (String method : Reachable.from(changed, each -> callers.getOrDefault(asCalled(each), Set.of()))) {
+            staticsByMethod.getOrDefault(method, Set.of()).stream()
+                    .filter(field -> changes(field, new HashSet<>()))
+                    .forEach(shared::add);
+        }
+        Set<String> users = new HashSet<>(staticsByMethod.keySet());
+        users.removeIf(method -> Collections.disjoint(staticsByMethod.get(method), shared));
         return users;
+    }
+
+    /** Whether those tests change a field, or a field of the project's object that it holds. */
+    private boolean changes(Field field, Set<Field> seen) {
+        if (assigned.contains(field) || filled.contains(field) || LAZY.matcher(field.descriptor).matches()) {
+            return true;
+        }
+        ClassNode type = seen.add(field) ? classOf(field.descriptor) : null;
+        for (; type != null; type = classes.get(type.superName)) {
+            for (FieldNode member : type.fields) {
+                if ((member.access & Opcodes.ACC_STATIC) == 0 && changes(new Field(type.name, member.name, member.desc), seen)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 }

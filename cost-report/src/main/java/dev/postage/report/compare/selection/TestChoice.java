@@ -41,7 +41,7 @@ public record TestChoice(TestReach base, Set<String> edited, Set<String> reached
         List<TestClass> direct = base.running(changes.methods()::contains);
         Set<String> sharing = direct.isEmpty()
                 ? Set.of()
-                : new SharedState(built).sharingWith(changes.methods(), base.methodsOf(direct));
+                : new SharedState(built, ClassOutline.union(base.methodsOf(direct), changes.methods())).sharingWith(changes.methods());
         List<TestClass> chosen = new ArrayList<>(direct);
         chosen.addAll(base.running(sharing::contains));
         base.classes().stream().filter(type -> !type.complete()).forEach(chosen::add);

@@ -39,6 +39,15 @@ final class TestChoiceTest {
                 static Collection<String> get() { return cached == null ? cached = build() : cached; }
                 static Collection<String> build() { return new HashSet<>(); }
             }
+            class Rates {
+                static final Rates ALL = new Rates();
+                static final Map<String, Integer> FIXED = Map.of("nut", 7);
+                final Map<String, List<Integer>> known = new HashMap<>();
+                List<Integer> of(String key) { return known.computeIfAbsent(key, Rates::load); }
+                static List<Integer> load(String key) { return new Vector<>(); }
+                static int fixed() { return FIXED.get("nut") * twice(); }
+                static int twice() { return 2 + FIXED.size(); }
+            }
             interface Named { default int letters() { return 1; } }
             class Shape { int area() { return 1; } /*SHAPE*/ }
             class Square extends Shape implements Named { /*SQUARE*/ }
@@ -51,6 +60,10 @@ final class TestChoiceTest {
             class FillsTest { void runs() { Index.get(); } }
             class UsesTest { void runs() { Index.get().contains("b"); } }
             class SquareTest { void runs() { new Square().area(); } }
+            class LoadsTest { void runs() { Rates.ALL.of("a"); } }
+            class RatesTest { void runs() { Rates.ALL.of("a"); } }
+            class FixedTest { void runs() { Rates.fixed(); } }
+            class TwiceTest { void runs() { Rates.twice(); } }
             class CheapTest { void runs() {} }
             class Helper { static void help() { Codes.later().run(); } }
             /*TESTS*/
@@ -63,6 +76,10 @@ final class TestChoiceTest {
             "FillsTest#runs()V Index#get()Ljava/util/Collection; Index#build()Ljava/util/Collection;",
             "UsesTest#runs()V Index#get()Ljava/util/Collection;",
             "SquareTest#runs()V Square#<init>()V Shape#<init>()V Shape#area()I",
+            "LoadsTest#runs()V Rates#of(Ljava/lang/String;)Ljava/util/List; Rates#load(Ljava/lang/String;)Ljava/util/List;",
+            "RatesTest#runs()V Rates#of(Ljava/lang/String;)Ljava/util/List;",
+            "FixedTest#runs()V Rates#fixed()I Rates#twice()I",
+            "TwiceTest#runs()V Rates#twice()I",
             "CheapTest#runs()V");
 
     private static Path folder;
@@ -90,13 +107,15 @@ final class TestChoiceTest {
             a lambda                 | sum(1, 2)      | sum(1, 3)                               | SumTest
             a modifier               | static int sum | static synchronized int sum             | SumTest
             a comment                | /*CODES*/      | /* moves nothing */                     | CheapTest
-            a method that is unused  | /*CODES*/      | int twice() { return 2; }               | CheapTest
+            a method that is unused  | /*CODES*/      | int three() { return 3; }               | CheapTest
             an unused overload       | /*CODES*/      | static int sum(int a) { return a; }     | CheapTest
             a class that is unused   | /*MAIN*/       | class Other {}                          | CheapTest
             an override              | /*SQUARE*/     | int area() { return 4; }                | SquareTest
             a method above a default | /*SHAPE*/      | public int letters() { return 4; }      | SquareTest
             a method of Object       | /*SQUARE*/     | public int hashCode() { return 4; }     | SquareTest
             what fills a cache       | new HashSet    | new ArrayList                           | FillsTest UsesTest
+            or that of a singleton   | new Vector     | new LinkedList                          | LoadsTest RatesTest
+            a reader of a fixed map  | * twice()      | + twice()                               | FixedTest
             a test                   | count("a")     | count("b")                              | CheapTest CountTest
             a new test               | /*TESTS*/      | class NewTest { void runs() {} }        | CheapTest NewTest
             a constant               | MOST = 10      | MOST = 20                               | all
