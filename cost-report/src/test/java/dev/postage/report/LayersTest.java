@@ -1,6 +1,5 @@
 package dev.postage.report;
 
-import dev.postage.timing.ContactGuard;
 import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
@@ -24,6 +23,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.result.Draft;
 import dev.postage.report.result.Result;
 import dev.postage.timing.CompiledProbe;
+import dev.postage.timing.ContactGuard;
 import dev.postage.timing.UsageProbe;
 import java.io.IOException;
 import java.io.Serial;
@@ -244,7 +244,8 @@ final class LayersTest {
                         .or(equivalentTo(UsageProbe.class))
                         .or(equivalentTo(CompiledProbe.class))
                         .or(equivalentTo(ContactGuard.class)))
-                .check(new ClassFileImporter().importClasses(UsageProbe.class, CompiledProbe.class, ContactGuard.class));
+                .check(new ClassFileImporter()
+                        .importClasses(UsageProbe.class, CompiledProbe.class, ContactGuard.class));
     }
 
     // The extensions run in the user's build, and ask for its JDK.

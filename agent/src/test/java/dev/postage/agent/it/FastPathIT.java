@@ -1,12 +1,11 @@
 package dev.postage.agent.it;
 
-import org.junit.jupiter.api.Test;
-import dev.postage.agent.counts.PointCounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import java.io.File;
 import java.io.IOException;
@@ -20,6 +19,7 @@ import java.util.TreeMap;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,11 +57,15 @@ class FastPathIT {
     @Test
     void aLoopOfTheTestIsScaffoldingAlthoughItStaysOnTheCountersOfTheMainCode() throws IOException {
         RawCounts counts = run("on", "on");
-        int row = counts.points().stream().map(test -> test.method().name()).toList().indexOf("loopsAndAllocates");
+        int row = counts.points().stream()
+                .map(test -> test.method().name())
+                .toList()
+                .indexOf("loopsAndAllocates");
         CodeCounts code = counts.code().orElseThrow();
         PointCounts.Cost all = counts.points().get(row).first();
         PointCounts.Cost oneTime = code.points().get(row).firstOneTime();
-        PointCounts.Cost scaffolding = code.production().orElseThrow().points().get(row).first();
+        PointCounts.Cost scaffolding =
+                code.production().orElseThrow().points().get(row).first();
 
         assertThat(all.instructions() - oneTime.instructions() - scaffolding.instructions())
                 .as("10,000 calls of a method with two instructions")

@@ -1,9 +1,9 @@
 package dev.postage.report.compare;
 
-import dev.postage.report.compare.builds.FailureQuotes;
 import dev.postage.report.code.classpath.Project;
 import dev.postage.report.compare.builds.Build;
 import dev.postage.report.compare.builds.BuildResult;
+import dev.postage.report.compare.builds.FailureQuotes;
 import dev.postage.report.compare.builds.SuiteAgent;
 import dev.postage.report.compare.builds.TestSelection;
 import dev.postage.report.compare.git.ProjectCopy;

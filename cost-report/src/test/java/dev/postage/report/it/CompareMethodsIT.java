@@ -91,7 +91,11 @@ final class CompareMethodsIT {
         new TwoCommits(Map.of("app/src/main/java/app/Cart.java", CART)).commitAndEdit(shop);
         shop.test("app", "test", "EditedTest", "Cart.grows(); Cart.grows();");
         // it fails on the base, and so cannot be compared
-        shop.test("app", "test", "NewTest", "Cart.grows(); Cart.wastes(new java.io.FileOutputStream(\"target/out\")); Cart.kept.hashCode();");
+        shop.test(
+                "app",
+                "test",
+                "NewTest",
+                "Cart.grows(); Cart.wastes(new java.io.FileOutputStream(\"target/out\")); Cart.kept.hashCode();");
         screen = shop.compareIn("app", "--json", "../../r.json", "--markdown", "../../r.md", "-o", "../../r.html")
                 .ends(0)
                 .out();

@@ -53,7 +53,8 @@ public final class ChangedModules {
         return files.stream().allMatch(file -> {
             Matcher source = SOURCE.matcher(file);
             return source.matches()
-                    ? CODE.matcher(source.group(2)).matches() || SITE.matcher(source.group(2)).matches()
+                    ? CODE.matcher(source.group(2)).matches()
+                            || SITE.matcher(source.group(2)).matches()
                     : PROSE.matcher(file).matches();
         });
     }

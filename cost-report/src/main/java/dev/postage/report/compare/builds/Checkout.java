@@ -1,7 +1,5 @@
 package dev.postage.report.compare.builds;
 
-import java.nio.file.StandardCopyOption;
-import java.nio.file.Files;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.code.loops.DataMappings;
 import dev.postage.report.compare.git.Commit;
@@ -14,7 +12,9 @@ import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.result.Shard;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -204,7 +204,8 @@ public final class SuiteCache {
 
     private String reachKey(Commit commit, String request) throws LaunchException, IOException, InterruptedException {
         return "reach of " + repository.tree(commit.hash()) + " in " + repository.prefix() + "\npostage "
-                + checksum(AgentJar.find()) + "\nenvironment " + environment.describe(new SettingNames(Set.of(), Set.of()), request);
+                + checksum(AgentJar.find()) + "\nenvironment "
+                + environment.describe(new SettingNames(Set.of(), Set.of()), request);
     }
 
     /**

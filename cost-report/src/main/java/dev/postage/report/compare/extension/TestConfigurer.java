@@ -39,7 +39,8 @@ public final class TestConfigurer implements MojoExecutionListener {
                 configureTests(event, parameters);
             } else if (execution.getArtifactId().equals("jacoco-maven-plugin")) {
                 configureCoverage(module, execution, parameters);
-            } else if (RepeatedSteps.compiles(execution) && (Exchange.isSet("modules") || Exchange.isSet("precompiled"))) {
+            } else if (RepeatedSteps.compiles(execution)
+                    && (Exchange.isSet("modules") || Exchange.isSet("precompiled"))) {
                 skipCompiler(execution, parameters);
             } else if (execution.getGoal().equals("build-classpath")) {
                 reportClassPath(module);

@@ -53,7 +53,9 @@ record ClassChanges(Set<String> methods, Set<String> testClasses) {
                 }
                 if (base.code().containsKey(name) && changesDispatch(name, before, after, built)) {
                     // an interface has no constructor that could name the tests with its instances
-                    List<String> constructors = before.methods().keySet().stream().filter(method -> method.startsWith("<init>")).toList();
+                    List<String> constructors = before.methods().keySet().stream()
+                            .filter(method -> method.startsWith("<init>"))
+                            .toList();
                     if (constructors.isEmpty()) {
                         return Optional.empty();
                     }

@@ -1,9 +1,9 @@
 package dev.postage.report.compare.selection;
 
-import dev.postage.report.runs.MethodKey;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.code.classes.MethodCode;
 import dev.postage.report.files.Sha256;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.util.Base64;
 import java.util.List;

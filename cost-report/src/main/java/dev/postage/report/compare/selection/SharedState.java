@@ -1,6 +1,5 @@
 package dev.postage.report.compare.selection;
 
-import java.util.stream.Stream;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.compare.extension.shared.Reachable;
 import dev.postage.report.runs.MethodKey;
@@ -28,7 +27,8 @@ import org.objectweb.asm.tree.MethodNode;
  */
 final class SharedState {
     /** The methods with which maps, collections, references and caches are filled. */
-    private static final Pattern STORES = Pattern.compile("(put|add|offer|push|compute|merge|replace|set|compareAndSet|(get|update)And).*");
+    private static final Pattern STORES =
+            Pattern.compile("(put|add|offer|push|compute|merge|replace|set|compareAndSet|(get|update)And).*");
 
     /** These types fill themselves when they are read. */
     private static final Pattern LAZY = Pattern.compile("L.*(Supplier|Lazy|ThreadLocal|ClassValue|Cache|Initializer);");
@@ -63,7 +63,8 @@ final class SharedState {
             switch (instruction) {
                 case MethodInsnNode call -> {
                     addCall(name, nameOf(call.owner, call.name, call.desc));
-                    stores |= !classes.containsKey(call.owner) && STORES.matcher(call.name).matches();
+                    stores |= !classes.containsKey(call.owner)
+                            && STORES.matcher(call.name).matches();
                 }
                 case InvokeDynamicInsnNode call -> {
                     for (Object argument : call.bsmArgs) {
@@ -147,13 +148,16 @@ final class SharedState {
 
     /** Whether those tests change a field, or a field of the project's object that it holds. */
     private boolean changes(Field field, Set<Field> seen) {
-        if (assigned.contains(field) || filled.contains(field) || LAZY.matcher(field.descriptor).matches()) {
+        if (assigned.contains(field)
+                || filled.contains(field)
+                || LAZY.matcher(field.descriptor).matches()) {
             return true;
         }
         ClassNode type = seen.add(field) ? classOf(field.descriptor) : null;
         for (; type != null; type = classes.get(type.superName)) {
             for (FieldNode member : type.fields) {
-                if ((member.access & Opcodes.ACC_STATIC) == 0 && changes(new Field(type.name, member.name, member.desc), seen)) {
+                if ((member.access & Opcodes.ACC_STATIC) == 0
+                        && changes(new Field(type.name, member.name, member.desc), seen)) {
                     return true;
                 }
             }

@@ -1,15 +1,12 @@
 package dev.postage.report.compare.selection;
 
-import java.util.HashSet;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.compare.selection.TestReach.TestClass;
-import dev.postage.report.cost.suite.SuiteCost;
-import dev.postage.report.cost.suite.TestCost;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,8 +29,7 @@ public record TestChoice(TestReach base, Set<String> edited, Set<String> reached
      */
     public static Optional<TestChoice> of(TestReach base, List<CompiledClass> built) {
         return ClassChanges.between(base, built)
-                .map(changes ->
-                        new TestChoice(base, changes.testClasses(), reached(base, changes, built)))
+                .map(changes -> new TestChoice(base, changes.testClasses(), reached(base, changes, built)))
                 .filter(choice -> !choice.skipped().isEmpty());
     }
 
@@ -41,7 +37,8 @@ public record TestChoice(TestReach base, Set<String> edited, Set<String> reached
         List<TestClass> direct = base.running(changes.methods()::contains);
         Set<String> sharing = direct.isEmpty()
                 ? Set.of()
-                : new SharedState(built, ClassOutline.union(base.methodsOf(direct), changes.methods())).sharingWith(changes.methods());
+                : new SharedState(built, ClassOutline.union(base.methodsOf(direct), changes.methods()))
+                        .sharingWith(changes.methods());
         List<TestClass> chosen = new ArrayList<>(direct);
         chosen.addAll(base.running(sharing::contains));
         base.classes().stream().filter(type -> !type.complete()).forEach(chosen::add);
@@ -67,7 +64,8 @@ public record TestChoice(TestReach base, Set<String> edited, Set<String> reached
         Set<String> running = new HashSet<>();
         for (TestClass type : base.classes()) {
             if (type.complete()) {
-                cheapest.merge(type.module(), type, BinaryOperator.minBy(Comparator.comparingLong(TestClass::instructions)));
+                cheapest.merge(
+                        type.module(), type, BinaryOperator.minBy(Comparator.comparingLong(TestClass::instructions)));
             }
             if (type.complete() && reached.contains(type.name()) && !edited.contains(type.name())) {
                 running.add(type.module());
@@ -82,8 +80,8 @@ public record TestChoice(TestReach base, Set<String> edited, Set<String> reached
     /** The base's test classes that need not run. */
     public List<TestClass> skipped() {
         Set<String> classes = classes();
-        return base.classes().stream().filter(type -> !classes.contains(type.name()))
+        return base.classes().stream()
+                .filter(type -> !classes.contains(type.name()))
                 .toList();
     }
-
 }

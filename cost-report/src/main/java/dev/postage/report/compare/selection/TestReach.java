@@ -1,6 +1,5 @@
 package dev.postage.report.compare.selection;
 
-import java.util.HashSet;
 import dev.postage.report.code.classes.CompiledClass;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
@@ -10,6 +9,7 @@ import dev.postage.report.runs.SourceNames;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,6 +144,7 @@ public record TestReach(
     Set<String> methodsOf(List<TestClass> some) {
         return some.stream()
                 .flatMap(type -> type.methods().stream())
-                .map(methods::get).collect(Collectors.toCollection(HashSet::new));
+                .map(methods::get)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 }

@@ -43,8 +43,13 @@ record NewTests(Map<String, Trial> trials, Optional<SavedMethodCosts> costs) {
         Edits edits = known.comparison().edits();
         Set<MethodKey> untested = new HashSet<>(edits.methods().keySet());
         untested.removeIf(method -> edits.methods().get(method).change().kind() != CodeChange.Kind.CHANGED);
-        if (known.first().stream().anyMatch(module -> !rowsRunning(untested, module).isEmpty())) {
-            known.comparison().before().methodCosts().methodsByRow(edits, untested).forEach(untested::removeAll);
+        if (known.first().stream()
+                .anyMatch(module -> !rowsRunning(untested, module).isEmpty())) {
+            known.comparison()
+                    .before()
+                    .methodCosts()
+                    .methodsByRow(edits, untested)
+                    .forEach(untested::removeAll);
         }
         List<OldVersions.Request> asked = new ArrayList<>();
         for (ModuleVerdict module : known.first()) {
@@ -65,7 +70,9 @@ record NewTests(Map<String, Trial> trials, Optional<SavedMethodCosts> costs) {
 
     private static List<JudgedTest> rowsRunning(Set<MethodKey> methods, ModuleVerdict module) {
         return module.verdict().tests().stream()
-                .filter(row -> row.isTest() && (row.runsBefore() == 0 || row.edited()) && !row.cost().isFailing())
+                .filter(row -> row.isTest()
+                        && (row.runsBefore() == 0 || row.edited())
+                        && !row.cost().isFailing())
                 .filter(row -> !row.cost().costsOf(methods::contains).isEmpty())
                 .toList();
     }

@@ -1,6 +1,5 @@
 package dev.postage.report.compare.suites;
 
-import java.util.List;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.code.classes.CompiledClass;
@@ -14,6 +13,7 @@ import dev.postage.report.document.text.PlainText;
 import dev.postage.report.result.Note;
 import dev.postage.report.verdict.cause.BaseCommit;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -47,11 +47,13 @@ public record PartialRun(TestChoice choice, SavedSuites base, CountedSuites now)
 
     /** Whether the choice has known all tests of the base, and each of these has run again. */
     private boolean hasAllRows(Predicate<String> rows) {
-        Set<String> known = choice.base().classes().stream().map(TestReach.TestClass::name).collect(Collectors.toSet());
+        Set<String> known =
+                choice.base().classes().stream().map(TestReach.TestClass::name).collect(Collectors.toSet());
         for (Map.Entry<String, SavedSuite> module : base.baselines().entrySet()) {
             SavedSuite saved = module.getValue();
             if (!saved.testNames().values().stream().allMatch(row -> isIn(known, row))
-                    || saved.absentTests(now.suites().get(module.getKey())).stream().anyMatch(rows)) {
+                    || saved.absentTests(now.suites().get(module.getKey())).stream()
+                            .anyMatch(rows)) {
                 return false;
             }
         }
@@ -74,7 +76,9 @@ public record PartialRun(TestChoice choice, SavedSuites base, CountedSuites now)
                 List<SavedSuite.Entry> entries = Stream.of(Phase.COLD, Phase.STEADY)
                         .flatMap(phase -> module.getValue().findAsWritten(row, phase).stream())
                         .toList();
-                long before = entries.stream().mapToLong(entry -> entry.own().instructions()).sum();
+                long before = entries.stream()
+                        .mapToLong(entry -> entry.own().instructions())
+                        .sum();
                 if (!entries.isEmpty()
                         && rows.test(BaseCommit.nameOf(row))
                         && moved.test(before, row.ownInAllRuns().instructions())) {

@@ -98,7 +98,11 @@ final class TestChoiceTest {
                     Stream.of(ran.split(" ")).map(methods::indexOf).toList();
             classes.add(new TestClass("", ran.substring(0, ran.indexOf('#')), 100 - classes.size(), positions, true));
         }
-        base = new TestReach(classes, methods, Set.of("Codes#<clinit>()V", "Codes#known()Ljava/util/List;"), ClassOutline.of(build("", "")));
+        base = new TestReach(
+                classes,
+                methods,
+                Set.of("Codes#<clinit>()V", "Codes#known()Ljava/util/List;"),
+                ClassOutline.of(build("", "")));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -147,7 +151,8 @@ final class TestChoiceTest {
         List<CompiledClass> withoutTest = build("", "");
         withoutTest.removeIf(type -> type.name().equals("FillsTest"));
 
-        assertThat(base.updatedBy(Map.of(), withoutTest, Set.of()).outside()).contains("Index#build()Ljava/util/Collection;");
+        assertThat(base.updatedBy(Map.of(), withoutTest, Set.of()).outside())
+                .contains("Index#build()Ljava/util/Collection;");
     }
 
     private static List<CompiledClass> build(String old, String replacement) throws IOException {

@@ -1,17 +1,19 @@
 package dev.postage.report.compare.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.HashMap;
+
 import dev.postage.report.code.loops.DataMappings;
-import java.util.Set;
-import java.util.Map;
 import dev.postage.report.compare.selection.TestChoice;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import dev.postage.report.compare.selection.TestReach;
-import org.junit.jupiter.params.provider.CsvSource;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** A run of the classes A and B, of which B is edited, beside a base that also has C. */
 final class PartialRunTest {
     private static final String BASE = "a=100k m0=50k; b=100k m0=50k; c=900k m1=800k";
@@ -50,8 +52,12 @@ final class PartialRunTest {
         SavedSuites carried = run("a=110k m0=60k").carriedForward(DataMappings.NONE);
 
         Map<String, Long> instructions = new HashMap<>();
-        carried.baselines().get("").file().scenarios()
-                .forEach((row, entry) -> instructions.put(row, entry.figures().steady().instructions()));
+        carried.baselines()
+                .get("")
+                .file()
+                .scenarios()
+                .forEach((row, entry) ->
+                        instructions.put(row, entry.figures().steady().instructions()));
         assertThat(instructions).isEqualTo(Map.of("A.runs()V first", 110_000L, "C.runs()V first", 900_000L));
         assertThat(carried.methodCosts().rows().get("")).containsOnlyKeys("A.runs()V", "C.runs()V");
         assertThat(carried.methodCosts().rows().get("").get("A.runs()V")).contains(",60000,");

@@ -1,6 +1,5 @@
 package dev.postage.report.verdict.cause;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.suite.InlinedChanges;
@@ -11,6 +10,7 @@ import dev.postage.report.sample.SampleSuite;
 import dev.postage.report.verdict.JudgedTest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -23,9 +23,11 @@ final class TestTaskFilters {
     static void keepRequested(Test test) {
         // by file, because a filter on names misses nested classes that a test inherits
         Set<String> files = new HashSet<>();
-        Exchange.setting("classes").forEach(name -> files.add(name.replace('.', '/').replaceFirst("\\$.*", "")));
+        Exchange.setting("classes")
+                .forEach(name -> files.add(name.replace('.', '/').replaceFirst("\\$.*", "")));
         if (!files.isEmpty()) {
-            test.exclude(file -> !file.isDirectory() && !files.contains(file.getPath().replaceFirst("(\\$.*)?\\.class$", "")));
+            test.exclude(file ->
+                    !file.isDirectory() && !files.contains(file.getPath().replaceFirst("(\\$.*)?\\.class$", "")));
         }
         if (Exchange.isSet("shard")) {
             keepShard(test, /* covered= */ false);
