@@ -234,7 +234,7 @@ public final class MeteredClass {
             }
         }
 
-        /** Whether it is test code with a loop, which only goes back into scaffolding when it has work to count there. */
+        /** Whether it is test code with a loop, which only resumes the scaffolding when it has work to count. */
         boolean resumesLate() {
             return detail == Detail.TESTS
                     && plan.buffered()

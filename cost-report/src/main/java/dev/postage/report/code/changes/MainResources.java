@@ -41,7 +41,7 @@ public record MainResources(SortedMap<String, SortedSet<String>> digests, boolea
                 .toList();
     }
 
-    /** The changes of those resources that neither side has on its class path. Code may still open them by their paths. */
+    /** The changes of those resources that are on neither class path. Code may still open them by their paths. */
     public List<CodeChange> changesElsewhere(MainResources before, List<String> changed) {
         return changed.stream()
                 .filter(name -> !digests.containsKey(name) && !before.digests.containsKey(name))

@@ -55,7 +55,7 @@ record OpenQuestions(Experiment experiment, boolean mayRun) {
             Set<String> withSuspects,
             List<Note> notes) {}
 
-    /** Finds equal work, counts all that is then about to fail again, and confirms the gains of a change that passes. */
+    /** Finds equal work, recounts all that is then about to fail, and confirms the gains of a change that passes. */
     Settled settle(Inquiry firstRuns) throws IOException, LimitException, InterruptedException {
         Inquiry inquiry = answer(firstRuns, EQUAL_WORK);
         SuiteComparison comparison = inquiry.comparison();

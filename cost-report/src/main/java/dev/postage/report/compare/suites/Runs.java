@@ -34,7 +34,7 @@ record Runs(String why, Tests tests, List<ModuleVerdict> modules, Set<String> cl
     /**
      * The costs of the tests that finished on each side, by the name that their module has there.
      *
-     * @param ported the test classes of the base that were edited to run on the new code, and do the same work all the same
+     * @param ported the base's test classes that were edited to run on the new code, and still do the same work
      * @param problem why the runs could not be made
      */
     record Counted(

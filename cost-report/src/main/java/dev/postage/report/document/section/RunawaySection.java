@@ -27,8 +27,8 @@ final class RunawaySection {
                 + test.recursingMethod()
                         .map(name -> ": " + name + " keeps calling itself")
                         .orElse("")
-                + ". Check the calls that the edited test no longer makes. If they are wrong now, merge the deletion of that"
-                + " test first.";
+                + ". Check the calls that the edited test no longer makes. If they are wrong now, merge the"
+                + " deletion of that test first.";
     }
 
     /** For the verdict. */

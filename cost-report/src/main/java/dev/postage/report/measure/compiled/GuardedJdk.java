@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The classes of a JDK that {@link ContactGuard} replaces. They are rewritten here, so that the program's JVM need not. */
+/** The classes of a JDK that {@link ContactGuard} replaces. The program's JVM has no library to rewrite them. */
 final class GuardedJdk {
     private GuardedJdk() {}
 

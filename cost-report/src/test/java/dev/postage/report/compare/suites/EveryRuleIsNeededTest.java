@@ -32,7 +32,8 @@ final class EveryRuleIsNeededTest {
 
     /**
      * {@link ShardsTest} has the case for merged shards, {@code QueryComparisonTest} those for queries, and {@code
-     * ExitPolicyTest} that for benchmarks. {@code BuildServerReadTest} has the one without limits, and {@link RunawaysTest} its own.
+     * ExitPolicyTest} that for benchmarks. {@code BuildServerReadTest} has the one without limits, and
+     * {@link RunawaysTest} that for tests which no longer finish.
      */
     static Stream<Named<Rule<?>>> rules() {
         return SuiteRules.all()
