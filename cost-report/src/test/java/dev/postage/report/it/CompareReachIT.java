@@ -53,7 +53,8 @@ final class CompareReachIT {
     }
 
     private void commitHeavySuite(boolean maven) throws Exception {
-        shop = new ShopProject(folder);
+        // counts in place only compare with those of a copy whose path is not much longer
+        shop = new ShopProject(folder.resolve("long".repeat(30)));
         shop.build(maven, "");
         shop.write(".gitignore", "target/\nbuild/\n.gradle/\n");
         shop.write("src/main/java/shop/Hashes.java", """
