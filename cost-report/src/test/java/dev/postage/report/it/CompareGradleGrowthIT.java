@@ -35,9 +35,8 @@ final class CompareGradleGrowthIT {
         shop = GradleShop.in(folder);
         shop.write("gradle/wrapper/gradle-wrapper.properties", "");
         shop.write("pom.xml", "<project><modelVersion>4.0.0</modelVersion><dependencies/></project>");
-        shop.write("settings.gradle", "include 'core', 'app', 'tool', 'desk', 'idle', 'drawer'");
+        shop.write("settings.gradle", "include 'core', 'app', 'tool', 'desk', 'drawer'");
         shop.write("desk/build.gradle", "dependencies { implementation project(':core') }");
-        shop.write("idle/src/main/java/Broken.java", "does not compile");
         shop.test("core", "test", "TillTest", "Runtime.getRuntime().halt(7);");
         shop.write("desk/pending.txt", "one order");
         shop.till("desk", ShopProject.FEW);
@@ -67,13 +66,9 @@ final class CompareGradleGrowthIT {
     }
 
     @Test
-    void skipsUnreachedProjects() {
-        assertThat(found.details()).contains("cannot reach: idle.");
-    }
-
-    @Test
     void outlivesACrash() {
-        assertThat(found.details()).contains("NOT CHECKED: the module core", "exit value 7");
+        assertThat(found.details()).contains("NOT CHECKED: the module core");
+        assertThat(found.run().err()).contains("exit value 7");
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.code.changes.ChangedMethods;
 import dev.postage.report.code.changes.CodeChange;
 import dev.postage.report.code.changes.CodeDiff;
+import dev.postage.report.code.changes.MainResources;
 import dev.postage.report.code.classes.MethodCode;
 import dev.postage.report.cost.suite.InlinedChanges;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -50,11 +51,11 @@ public final class SuiteChanges {
         this.code = withNewCode(sameSource, suite.tests());
         this.reach = new ChangeReach(
                 code, now.code(), SuiteCost.methodCosts(withoutNewEndpoints(suite.tests())), /* anySetUp= */ true);
-        List<CodeChange> changed = new ArrayList<>(baseline.changedResources(now));
-        changed.addAll(now.code()
-                .files()
-                .resources()
-                .changesElsewhere(baseline.code().inventory().resources(), editedResources));
+        List<CodeChange> changed = baseline.changedResources(now);
+        if (changed.isEmpty()) {
+            MainResources before = baseline.code().inventory().resources();
+            changed = now.code().files().resources().changesElsewhere(before, editedResources);
+        }
         changed.forEach(change -> resources.put(
                 change, now.code().files().classesNaming(change.key().className())));
     }
